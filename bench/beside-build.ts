@@ -118,19 +118,19 @@ const BUSY = [
   return { short: lasting(minutes), long: { ...lasting(10 * minutes), isOwnOnly: true } };
 });
 
-const strictCase = (name: string, yamls: readonly string[], level?: number): CustomCommand => ({
-  name: `strict: ${name}, ${level ? `level ${level}` : 'plain'}`,
+const strictCase = (name: string, yamls: readonly string[], isStrict = true): CustomCommand => ({
+  name: `strict: ${name}, ${isStrict ? 'strict' : 'plain'}`,
   words: () => [
     ...['run', ...yamls.map((yaml) => fileOf(yaml)), ...INLINE, '--jobs', '1'],
-    ...(level ? ['--strict-level', String(level)] : []),
+    ...(isStrict ? [] : ['--no-strict']),
   ],
   warmUps: 1,
 });
 
-const PLAIN_SUITE = strictCase('12 scenarios', ORDINARY_SCENARIOS);
-const STRICT_SUITE = strictCase('12 scenarios', ORDINARY_SCENARIOS, 5);
-const FEW_ROUNDS = strictCase('3 rounds', [faultRounds(3)], 5);
-const MANY_ROUNDS = strictCase('30 rounds', [faultRounds(30)], 5);
+const PLAIN_SUITE = strictCase('12 scenarios', ORDINARY_SCENARIOS, false);
+const STRICT_SUITE = strictCase('12 scenarios', ORDINARY_SCENARIOS);
+const FEW_ROUNDS = strictCase('3 rounds', [faultRounds(3)]);
+const MANY_ROUNDS = strictCase('30 rounds', [faultRounds(30)]);
 
 /** Commands of this build whose CPU times are compared with each other. */
 const PAIRS = [

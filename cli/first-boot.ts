@@ -7,7 +7,7 @@ import { idOf } from '../core/plugin/declarations/statement.ts';
 import type { ClusterWarning } from '../core/result/failure.ts';
 import type { ScenarioResult } from '../core/result/result.ts';
 import { readNotes } from '../core/result/stored-notes.ts';
-import { IN_START_STAGE } from '../core/rules/commands/script-incomplete.ts';
+import { isStartGap } from '../core/rules/commands/script-incomplete.ts';
 import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import { ProgressBoard } from '../core/workers/progress-board.ts';
@@ -68,15 +68,15 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
   ]);
 }
 
-/** The new project is strict, so these would otherwise first show as a failure of its first run. */
+/** These would otherwise first show in the verdict of the project's first run. */
 function describeStartGaps(result: ScenarioResult): string[] {
-  const notes = readNotes(result).filter(({ rule }) => rule === IN_START_STAGE);
+  const notes = readNotes(result).filter(isStartGap);
   const hint = notes[0]?.hint;
   if (!hint) return [];
 
   return [
     ...notes.map(({ message }) => `  note  ${english(message)}`),
-    `        Each of these fails \`quorate run\` in strict mode. ${english(hint)}`,
+    `        With any of these, \`quorate run\` gives UNKNOWN. ${english(hint)}`,
   ];
 }
 

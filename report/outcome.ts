@@ -1,14 +1,14 @@
 /** Derives what all reporters show about a run: its outcome, unique name, key facts and notes. */
 
 import { english } from '../core/base/errors/message.ts';
-import { compact, groupBy } from '../core/base/util/lists.ts';
+import { compact, groupBy, uniqueBy } from '../core/base/util/lists.ts';
 import type { Span } from '../core/plugin/values/source.ts';
 import { programsOf } from '../core/result/caveats.ts';
 import type { Failure } from '../core/result/failure.ts';
 import { IDLE, isLocated, type LocatedNote } from '../core/result/note.ts';
 import type { CaveatResult, WorkloadResult } from '../core/result/result.ts';
-import { readNotes } from '../core/result/stored-notes.ts';
-import { failingLevel } from '../core/rules/levels.ts';
+import { decidingWaivedNotes, readNotes } from '../core/result/stored-notes.ts';
+import { noteKey } from '../core/rules/judge.ts';
 import { LOST_WRITES } from '../core/scenario/fails.ts';
 import { describeSeed } from '../core/scenario/uptime.ts';
 import { describeCapped } from './failure/capped.ts';
@@ -23,20 +23,28 @@ import type { Style } from './text/style.ts';
 import { formatTimestamp, formatVersions, humanDuration, pluralize } from './text/units.ts';
 
 /** `broken` means that a bug in the code or an exceeded limit left the scenario without a verdict. */
-export type RunStatus = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
+export type RunStatus = 'passed' | 'failed' | 'unknown' | 'broken' | 'interrupted' | 'skipped';
 
 export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioReport): RunStatus {
   if (skipped !== undefined) return 'skipped';
   if (passed) return 'passed';
   if (interrupted) return 'interrupted';
+  if (failure?.isUnknown) return 'unknown';
   return failure && failure.exit > 1 ? 'broken' : 'failed';
 }
 
-export function outcomeBadge(outcome: RunStatus, style: Style): string {
+/** @param remarks qualify the word, as in `PASS, 1 waived` */
+export function outcomeBadge(
+  outcome: RunStatus,
+  style: Style,
+  remarks: readonly string[] = [],
+): string {
+  const text = (word: string) => ` ${[word, ...remarks].join(', ')} `;
   const badges = {
-    passed: style.green(' PASS '),
-    failed: style.red(' FAIL '),
-    broken: style.red(' FAIL '),
+    passed: style.green(text('PASS')),
+    failed: style.red(text('FAIL')),
+    unknown: style.yellow(text('UNKNOWN')),
+    broken: style.red(text('FAIL')),
     interrupted: style.yellow(' STOP '),
     skipped: ' SKIP ',
   };
@@ -73,6 +81,17 @@ export function isRealRun({
 
 /** `3.2 s of virtual time in 0.21 s, seed 7, trace 7f3a…`: the facts that identify a run. */
 export function formatRunFacts(scenario: ScenarioReport): string[] {
+  return [...formatLeniency([scenario]), ...identifyingFacts(scenario)];
+}
+
+/** Says how far the user has lowered the bar for these runs: `1 waived`, or `not strict`. */
+export function formatLeniency(runs: readonly ScenarioReport[]): string[] {
+  const count = uniqueBy(runs.flatMap(decidingWaivedNotes), noteKey).length;
+  if (runs.some(({ isStrict }) => isStrict === false)) return ['not strict'];
+  return count > 0 ? [`${count} waived`] : [];
+}
+
+export function identifyingFacts(scenario: ScenarioReport): string[] {
   const { virtualTimeMs, wallTimeMs, traceHash, determinism } = scenario;
   if (scenario.real) {
     const versions = formatVersions(scenario.real.versions);
@@ -108,16 +127,26 @@ export interface NoteLine {
 
 /** Returns a line for each note that points at the user's files. */
 export function locatedNoteLines(scenario: ScenarioReport): (NoteLine & { at: Span })[] {
-  return readNotes(scenario).filter(isLocated).map(toNoteLine);
+  return shownNotes(scenario).map(toNoteLine);
+}
+
+/** Leaves out the note that is shown as the failure, and the waived ones that would only have informed. */
+export function shownNotes(scenario: ScenarioReport): LocatedNote[] {
+  const { failure } = scenario;
+  const failureKey = failure?.kind === 'strict' && noteKey({ code: failure.by, at: failure.at });
+  const others = readNotes(scenario).filter((note) => noteKey(note) !== failureKey);
+  return [...others, ...decidingWaivedNotes(scenario)].filter(isLocated);
 }
 
 export function toNoteLine(note: LocatedNote): NoteLine & { at: Span } {
-  const { subject, code, rule, at } = note;
+  const { subject, code, effect, waiver, at } = note;
   const message = english(note.message);
   if (code === IDLE) return { text: `${subject} had nothing to check: ${message}`, at };
 
+  if (waiver) return { text: `${subject}: ${message}. Waived: ${waiver.because} [${code}]`, at };
+
   const hint = note.hint && english(note.hint);
-  const label = Number.isFinite(failingLevel(note)) ? rule : `${rule}, informational`;
+  const label = effect === 'informs' ? `${code}, informational` : code;
   return { text: `${subject}: ${message}. ${hint} [${label}]`, at };
 }
 

@@ -4,7 +4,7 @@ import { english } from '../core/base/errors/message.ts';
 import { fillPlaceholders } from '../core/base/errors/quorate-error.ts';
 import { groupBy, unique } from '../core/base/util/lists.ts';
 import type { Problem } from '../core/plugin/values/source.ts';
-import { WARNINGS_AND_NOTES } from '../core/rules/levels.ts';
+import { WARNINGS_AND_NOTES } from '../core/rules/catalogue.ts';
 import { maskValues } from './mask-values.ts';
 import type { ReporterOptions } from './reporter.ts';
 import { formatExcerpt } from './text/excerpt.ts';

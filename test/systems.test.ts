@@ -9,7 +9,7 @@ import { globSync } from 'tinyglobby';
 import { expect, onTestFinished, test } from 'vitest';
 import { retryWhileLocked } from '../core/base/output/write-file.ts';
 import { displayPath, isPath, relativeReference } from '../core/base/util/paths.ts';
-import { play } from '../features/test-api/index.ts';
+import { play } from './support/play.ts';
 
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate 中文 #'));

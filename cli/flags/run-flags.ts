@@ -1,7 +1,6 @@
 /** The flags of `quorate run`: validated, without defaults. */
 
 import type { DurationRange } from '../../core/plugin/values/duration.ts';
-import type { StrictLevel } from '../../core/rules/levels.ts';
 import type { JunitFormat, Shard } from '../../report/reporter.ts';
 import type { SharedFlags } from '../commands/command.ts';
 import type { NameFilter, TagFilter } from '../selection/filters.ts';
@@ -21,7 +20,7 @@ export interface RunFlags extends SharedFlags, RealFlags {
   readonly jobs?: number;
   readonly allowCommands?: boolean;
   readonly strict?: boolean;
-  readonly strictLevel?: StrictLevel;
+  readonly strictLevel?: true;
   readonly why?: boolean;
   readonly whyRuns?: number;
   readonly bail?: boolean;

@@ -239,7 +239,7 @@ export interface CommandDisruption {
   readonly declared: DisruptiveCommand;
 }
 
-/** Returns the disruption that a command might cause, which only strict level 2 counts. */
+/** Returns the disruption that a command might cause. */
 export function possibleDisruptionOf(
   command: string,
   args: readonly string[],

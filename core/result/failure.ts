@@ -37,11 +37,13 @@ export interface Failure
 export interface CommonFields extends Translatable {
   /**
    * `expectation`, `selector`, `invariant`, `always`, `never`, `whenever`, `sometimes`, `fault` (no effect),
-   * `strict`, `fails` (required failure missing), `undecided` (a served run was stopped too early), or a code of the error table.
+   * `strict` (a note), `fails` (required failure missing), `undecided` (a served run was stopped too early), or a code of the error table.
    */
   readonly kind: string;
   /** The name that `fails: { by: … }` is matched against: the violated invariant, or else `kind`. */
   readonly by: string;
+  /** Set if the verdict is UNKNOWN: the run has not proved its claim, but nor has it refuted it. */
+  readonly isUnknown?: boolean;
   /** One sentence. */
   readonly message: string;
   readonly at: Span;

@@ -8,6 +8,7 @@ import type { CappedTime } from '../simulator/host/records/capped.ts';
 import type { SyncEffect } from '../simulator/host/records/optional-syncs.ts';
 import type { Failure } from './failure.ts';
 import type { CollectionSummary } from './history-result.ts';
+import type { Effect } from './note.ts';
 import type { OutageResult, TimeSpent } from './outage.ts';
 import type { StepResult } from './step.ts';
 import type { UnconfirmedRelease } from './unconfirmed-release.ts';
@@ -71,7 +72,9 @@ export interface ScenarioResult {
   readonly sightings: readonly Sighting[];
   /** The notes of the run, such as a check that held only because there was no process or event to check. */
   readonly vacuous: readonly VacuousCheck[];
-  /** In a matrix or a sweep: the notes that this run refutes for all runs of its file, as `CODE FILE:LINE:COLUMN`. */
+  /** The notes that `without` accepts. They are not in `vacuous`. Absent if none. */
+  readonly waived?: readonly WaivedNote[];
+  /** In a matrix or a sweep: the notes that this run withdraws for all runs of its file, as `CODE FILE:LINE:COLUMN`. */
   readonly exercised?: readonly string[];
   /** Only with `--verbose`, in a strict run whose steps have passed: the watch that each check got. */
   readonly watches?: readonly CheckWatch[];
@@ -388,12 +391,19 @@ export interface VacuousCheck extends Translatable {
   readonly at: Span | undefined;
   /** The reason: the subject or event that never occurred. */
   readonly why: string;
-  /** The code of the warning, if the check proved less than it seems to say. It fails a run from its strict level on. */
+  /** The code of the rule. Absent if the subject merely had nothing to check. */
   readonly code?: string;
-  /** The strict rule that gave the note: `code`, or `code:case`. */
-  readonly rule?: string;
-  /** The note only informs, at every strict level. */
-  readonly isMinor?: boolean;
+  /** With `code`. In a strict run, `refutes` gives FAIL and `doubts` gives UNKNOWN. */
+  readonly effect?: Effect;
+  /** What it describes may have caused the run's failure. */
+  readonly mayCauseFailure?: boolean;
   /** With `code`: a better check. */
   readonly hint?: string | undefined;
+}
+
+export interface WaivedNote extends VacuousCheck {
+  /** The reason that the user has given. */
+  readonly because: string;
+  /** The place of the entry that accepts the note. */
+  readonly waivedAt: Span;
 }

@@ -5,42 +5,70 @@ import type { Problem } from '../plugin/values/source.ts';
 import { IDLE, idleNote, type LocatedNote, type Note } from './note.ts';
 import type { ScenarioResult, VacuousCheck } from './result.ts';
 
-type HasNotes = Pick<ScenarioResult, 'vacuous'>;
+type HasNotes = Pick<ScenarioResult, 'vacuous' | 'waived'>;
 
+/** Leaves out the waived ones. */
 export function readNotes({ vacuous }: HasNotes): Note[] {
   return vacuous.map(fromEntry);
 }
 
-/** Replaces the notes of a result. */
+export function readWaivedNotes({ waived = [] }: HasNotes): Note[] {
+  return waived.map((entry) => ({
+    ...fromEntry(entry),
+    waiver: { because: entry.because, at: entry.waivedAt },
+  }));
+}
+
+/** The waived notes that would have kept the run from passing. */
+export function decidingWaivedNotes(result: HasNotes): Note[] {
+  return readWaivedNotes(result).filter(({ effect }) => effect !== 'informs');
+}
+
+/** Replaces the notes that `readNotes` returns. */
 export function withNotes<R extends HasNotes>(result: R, notes: readonly Note[]): R {
-  return { ...result, vacuous: notes.map(toEntry) };
+  return withAddedNotes({ ...result, vacuous: [] }, notes);
 }
 
 export function withAddedNotes<R extends HasNotes>(result: R, notes: readonly Note[]): R {
-  return { ...result, vacuous: [...result.vacuous, ...notes.map(toEntry)] };
+  const standing = notes.filter(({ waiver }) => !waiver).map(toEntry);
+  const waived = notes.flatMap((note) =>
+    note.waiver ? { ...toEntry(note), because: note.waiver.because, waivedAt: note.waiver.at } : [],
+  );
+  return {
+    ...result,
+    vacuous: [...result.vacuous, ...standing],
+    ...(waived.length > 0 && { waived: [...(result.waived ?? []), ...waived] }),
+  };
 }
 
 function fromEntry(entry: VacuousCheck): Note {
-  const { check: subject, code, at, isMinor } = entry;
+  const { check: subject, code, effect = 'informs', at, mayCauseFailure } = entry;
   const message = messageAt(entry, 'why');
   if (code === undefined) return idleNote(subject, message, at);
 
-  const rule = entry.rule ?? code;
-  return { subject, code, rule, message, hint: messageAt(entry, 'hint'), at, isMinor };
+  return { subject, code, effect, message, hint: messageAt(entry, 'hint'), at, mayCauseFailure };
 }
 
 function toEntry(note: Note): VacuousCheck {
-  const { subject: check, code, rule, message: why, hint, at, isMinor } = note;
+  const { subject: check, code, effect, message: why, hint, at, mayCauseFailure } = note;
   if (code === IDLE) return render({ check, at, why });
 
-  return render({ check, at, why, code, rule, hint, ...(isMinor && { isMinor }) });
+  return render({
+    check,
+    at,
+    why,
+    code,
+    effect,
+    hint,
+    ...(mayCauseFailure && { mayCauseFailure }),
+  });
 }
 
-/** Repeats a warning about a file as a note, so that it can fail a strict run. */
+/** Repeats a warning about a file as a note, so that the run cannot pass. */
 export function noteFromProblem(subject: string, problem: Problem): LocatedNote {
   const { code, at } = problem;
   const message = messageAt(problem, 'message');
-  return { subject, code, rule: code, message, hint: messageAt(problem, 'hint'), at };
+  return { subject, code, effect: 'doubts', message, hint: messageAt(problem, 'hint'), at };
 }
 
 export function noteToProblem(note: LocatedNote): Problem {

@@ -5,10 +5,9 @@ import type { Span } from '../plugin/values/source.ts';
 export type UnwatchedReason =
   /** The check's step (with `for`) or its group already specifies how long it must hold. */
   | 'own-duration'
-  | 'excused'
   | 'before-first-action'
-  /** The strict level has no short watch, and the check needs no long one. */
-  | 'level';
+  /** A scenario with `fails` has no short watch, and the check needs no long one. */
+  | 'expects-failure';
 
 export type WatchEnd =
   | 'lasted'

@@ -20,6 +20,7 @@ import { noDaemon } from './files/no-daemon.ts';
 import { singleBraces } from './files/single-braces.ts';
 import { unusedMatrix } from './files/unused-matrix.ts';
 import { unusedParam } from './files/unused-param.ts';
+import { unusedWaiver } from './files/unused-waiver.ts';
 import { deadServerAnswered } from './histories/dead-server-answered.ts';
 import { dirtyRead } from './histories/dirty-read.ts';
 import { noWriteAfterFault } from './histories/no-write-after-fault.ts';
@@ -90,6 +91,7 @@ export const CORE_RULES = [
   singleBraces,
   unusedMatrix,
   unusedParam,
+  unusedWaiver,
   deadServerAnswered,
   dirtyRead,
   noWriteAfterFault,

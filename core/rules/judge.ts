@@ -3,10 +3,10 @@
 import { renderErrorEntry } from '../base/errors/quorate-error.ts';
 import type { Observation } from '../base/observation.ts';
 import type { Span } from '../plugin/values/source.ts';
-import type { LocatedNote, Note } from '../result/note.ts';
+import { type Effect, type LocatedNote, moreSevere, type Note } from '../result/note.ts';
 import { CORE_RULES } from './index.ts';
-import { failingLevel, nameOfRule } from './levels.ts';
 import type { Finding, JudgeContext, Judgement, Rule } from './rule.ts';
+import { findWaiver, type Waiver } from './waiver.ts';
 
 /** The step, check or program that an observation is about. Its note is shown at that place. */
 export interface Subject {
@@ -15,15 +15,14 @@ export interface Subject {
 }
 
 interface JudgeSettings {
-  /** The codes that the cluster's `without` turns off. */
-  readonly silencedNotes?: readonly string[] | undefined;
+  readonly waivers?: readonly Waiver[] | undefined;
   /** The rules of features and plugins. Those of `core` always apply. */
   readonly rules?: readonly Rule[] | undefined;
 }
 
 interface Ruling {
   readonly rule: Rule;
-  readonly finding: Finding | 'refuted';
+  readonly finding: Finding | 'withdrawn';
 }
 
 /**
@@ -33,40 +32,38 @@ interface Ruling {
  */
 export class Judge {
   private readonly rules: Rule[];
-  private readonly silencedNotes: readonly string[];
   private readonly notesByKey = new Map<string, LocatedNote>();
-  private readonly refutedKeys = new Set<string>();
+  private readonly withdrawnKeys = new Set<string>();
 
   constructor(
-    { silencedNotes = [], rules = [] }: JudgeSettings,
+    private readonly settings: JudgeSettings,
     earlier: readonly LocatedNote[] = [],
   ) {
-    this.silencedNotes = silencedNotes;
-    this.rules = [...CORE_RULES, ...rules];
-    for (const note of earlier) if (!silencedNotes.includes(note.code)) this.keep(note);
+    this.rules = [...CORE_RULES, ...(settings.rules ?? [])];
+    for (const note of earlier) this.keep(this.withWaiver(note));
   }
 
+  /** Includes the waived ones. */
   get notes(): LocatedNote[] {
-    return [...this.notesByKey].flatMap(([key, note]) => (this.refutedKeys.has(key) ? [] : note));
+    return [...this.notesByKey].flatMap(([key, note]) => (this.withdrawnKeys.has(key) ? [] : note));
   }
 
-  /** The keys of the notes that this run has refuted. They withdraw those of other cells and seeds too. */
-  get refuted(): string[] {
-    return [...this.refutedKeys];
+  /** The keys of the notes that this run has withdrawn, also for other cells and seeds. */
+  get withdrawn(): string[] {
+    return [...this.withdrawnKeys];
   }
 
   register(rules: readonly Rule[]): void {
     this.rules.push(...rules);
   }
 
-  /** @param excused the codes that the subject's own `without` turns off */
-  observe(observation: Observation, subject: Subject, excused: readonly string[] = []): void {
+  observe(observation: Observation, subject: Subject): void {
     for (const { rule, finding } of this.rulingsOn(observation, subject.at)) {
       const key = noteKey({ code: rule.code, at: subject.at });
-      if (finding === 'refuted') this.refutedKeys.add(key);
-      else if (this.isTurnedOn(rule) && !excused.includes(rule.code)) {
+      if (finding === 'withdrawn') this.withdrawnKeys.add(key);
+      else {
         if (finding.isUpdate) this.notesByKey.delete(key);
-        this.keep(createNote(rule, finding, subject));
+        this.keep(this.withWaiver(createNote(rule, finding, subject)));
       }
     }
   }
@@ -74,24 +71,14 @@ export class Judge {
   /** Returns the notes for one observation, and keeps none. Several can have the same code and place. */
   notesOn(observation: Observation, subject: Subject): LocatedNote[] {
     return this.rulingsOn(observation, subject.at).flatMap(({ rule, finding }) =>
-      finding !== 'refuted' && this.isTurnedOn(rule) ? createNote(rule, finding, subject) : [],
+      finding === 'withdrawn' ? [] : this.withWaiver(createNote(rule, finding, subject)),
     );
   }
 
-  /** The rule that would note an observation, and the lowest level that this would fail, whatever `without` says. */
-  rate(observation: Observation): { readonly rule: string | undefined; readonly level: number } {
-    const [{ rule, finding = 'refuted' } = {}] = this.rulingsOn(observation, undefined);
-    if (!rule || finding === 'refuted') return { rule: undefined, level: Infinity };
-
-    const name = nameOfRule(rule, finding.case);
-    return { rule: name, level: failingLevel({ ...finding, rule: name }) };
-  }
-
-  private rulingsOn(observation: Observation, at: Span | undefined): Ruling[] {
+  private rulingsOn(observation: Observation, at: Span): Ruling[] {
     const context: JudgeContext = {
       notes: () => this.notes,
       notesHere: () => this.notes.filter((note) => note.at === at),
-      levelOf: (other) => this.rate(other).level,
     };
     return this.rules.flatMap((rule) => {
       const judge = rule.judge[observation.kind] as KindJudge | undefined;
@@ -101,8 +88,9 @@ export class Judge {
     });
   }
 
-  private isTurnedOn({ code, ignoresWithout }: Rule): boolean {
-    return ignoresWithout || !this.silencedNotes.includes(code);
+  private withWaiver(note: LocatedNote): LocatedNote {
+    const waiver = findWaiver(this.settings, note.code, note.at);
+    return waiver ? { ...note, waiver: { because: waiver.because, at: waiver.at } } : note;
   }
 
   private keep(note: LocatedNote): void {
@@ -127,11 +115,6 @@ export function noteKey({ code, at }: Partial<Pick<Note, 'code' | 'at'>>): strin
   return `${code} ${at?.file}:${at?.line}:${at?.column}`;
 }
 
-/** Returns the note that fails at the lower level, or the first if both fail at the same. */
-export function moreSevere<N extends Note>(first: N, second: N): N {
-  return failingLevel(second) < failingLevel(first) ? second : first;
-}
-
 function createNote(rule: Rule, finding: Finding, { title, at }: Subject): LocatedNote {
   const { code } = rule;
   const texts =
@@ -139,10 +122,15 @@ function createNote(rule: Rule, finding: Finding, { title, at }: Subject): Locat
   return {
     subject: title,
     code,
-    rule: nameOfRule(rule, finding.case),
+    effect: effectOf(rule, finding),
     message: finding.message ?? texts!.message,
     hint: finding.hint ?? texts?.hint,
     at,
-    isMinor: finding.isMinor,
+    mayCauseFailure: finding.mayCauseFailure,
   };
+}
+
+function effectOf({ effect }: Rule, { isMinor, isRefutation }: Finding): Effect {
+  if (isMinor) return 'informs';
+  return isRefutation ? 'refutes' : effect;
 }

@@ -1,7 +1,6 @@
 /** A run as part of a suite: how it is identified, and what the suite adds to its result. */
 
 import type { ScenarioResult } from '../result/result.ts';
-import type { StrictLevel } from '../rules/levels.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
 
 export interface ScenarioRef {
@@ -26,10 +25,8 @@ export interface ScenarioReport extends ScenarioResult {
   readonly seedLimits?: readonly SeedLimit[];
   /** The flags that select this scenario and affect its runs. Set only if a check needs all seeds, for its replay. */
   readonly replayFlags?: readonly string[];
-  /** Set in a shard that ran with `--strict`, so that its notes count when the reports are merged. */
-  readonly isStrict?: boolean;
-  /** With `isStrict`: the shard's level. Reports without it ran at level 1. */
-  readonly strictLevel?: StrictLevel;
+  /** False with `--no-strict`, which keeps the notes from deciding the verdict. */
+  readonly isStrict?: boolean | undefined;
   /** The number of seeds, if the failure applies to the whole sweep. Set only on the run with the last seed. */
   readonly failureOfSeeds?: number;
   /** Set if `steps` is empty because the run was merged from a `blob` report. */

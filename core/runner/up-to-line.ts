@@ -4,7 +4,6 @@
  */
 
 import { QuorateError } from '../base/errors/quorate-error.ts';
-import { jobRunning } from '../rules/commands/job-running.ts';
 import { allSteps, type ScenarioModel, type Step } from '../scenario/model.ts';
 import type { Truncation } from './planned-run.ts';
 
@@ -30,9 +29,7 @@ export function truncateAtLine(scenario: ScenarioModel, line: number): Truncated
 
   // Drop the end-of-run checks, since they assume that the whole timeline ran.
   const truncated = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
-  // The dropped steps may be the ones that wait for a background job.
-  const silencedNotes = [...(scenario.silencedNotes ?? []), jobRunning.code];
-  return { scenario: { ...truncated, silencedNotes }, cut: { line, notPlayed } };
+  return { scenario: truncated, cut: { line, notPlayed } };
 }
 
 /** A check of `eventually` needs the whole timeline. */

@@ -11,6 +11,7 @@ import { builtInPluginOf } from '../plugin/loading/reserved.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { collectInto, formatList, report } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/values/source.ts';
+import type { Waiver } from '../rules/waiver.ts';
 import { documentChecker } from './document-schemas.ts';
 import { listPackagedClusters } from './load/packaged-clusters.ts';
 import { PluginList } from './load/plugin-list.ts';
@@ -53,6 +54,9 @@ export interface LoadedCluster {
   readonly warnings: readonly Problem[];
   /** The warnings that the cluster disables. */
   readonly without: ReadonlySet<string>;
+  readonly waivers: readonly Waiver[];
+  /** Those that `without` has kept out of `warnings`. */
+  readonly waivedWarnings: readonly Problem[];
   readonly written: StepSources;
   /** Set if the cluster is too large for any stage but `bare`. */
   readonly tooLarge?: Problem | undefined;
@@ -184,7 +188,7 @@ export class ClusterLoader {
       );
 
       const shownWarnings = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
-      const { without } = warnings;
+      const { without, waivers, waived: waivedWarnings } = warnings;
       const cluster = {
         model: {
           ...model,
@@ -197,6 +201,8 @@ export class ClusterLoader {
         origins,
         claims,
         without,
+        waivers,
+        waivedWarnings,
         written,
         tooLarge,
       };

@@ -9,7 +9,6 @@ import {
   formatDuration,
   formatDurationRange,
 } from '../plugin/values/duration.ts';
-import { type StrictLevel, strictFlags } from '../rules/levels.ts';
 import type { UptimeSetting } from './uptime.ts';
 
 /** The loader applies these to the model. */
@@ -24,8 +23,7 @@ export interface LoadSettings {
 export interface DecidingSettings extends LoadSettings {
   /** Several seeds are a sweep, whose runs are judged together. If undefined, each scenario uses its own seed. */
   readonly seeds: readonly number[] | undefined;
-  /** Undefined if the run is not strict. */
-  readonly strictLevel: StrictLevel | undefined;
+  readonly isStrict: boolean;
 }
 
 export const NO_SETTINGS: DecidingSettings = {
@@ -33,7 +31,7 @@ export const NO_SETTINGS: DecidingSettings = {
   uptime: undefined,
   maxTime: undefined,
   seeds: undefined,
-  strictLevel: undefined,
+  isStrict: true,
 };
 
 export function isSweep({ seeds = [] }: Pick<DecidingSettings, 'seeds'>): boolean {
@@ -47,12 +45,12 @@ export function loadSettingsOf({ software, uptime, maxTime }: LoadSettings): Loa
 /** The flags that repeat these settings. The seed and the uptime depend on the run. */
 export function settingFlags({
   maxTime,
-  strictLevel,
+  isStrict,
   software = {},
 }: Omit<DecidingSettings, 'seeds' | 'uptime'>): string[] {
   return [
     ...(maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)]),
-    ...(strictLevel ? strictFlags(strictLevel) : []),
+    ...(isStrict ? [] : ['--no-strict']),
     ...Object.entries(software).flatMap((pair) => ['--software', pair.join('=')]),
   ];
 }

@@ -26,7 +26,6 @@ export function disruptiveSteps({ model, cluster }: LoadedScenario): Problem[] {
         .filter(({ command }) => !isUserCommand(command))
         .flatMap((found) => {
           const certainty = {
-            isCertain: true,
             isExpected: acceptsRefusal(step),
             hasFallback: false,
           };

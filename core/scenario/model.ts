@@ -6,6 +6,7 @@ import type { Defaulted } from '../plugin/values/options.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { ClusterWarning } from '../result/failure.ts';
 import type { LocatedNote } from '../result/note.ts';
+import type { Waiver } from '../rules/waiver.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExpectedFailure } from './fails.ts';
@@ -14,7 +15,7 @@ import type { Nemesis } from './nemesis.ts';
 import type { SeedLimit } from './over-seeds.ts';
 import type { Binding, Check, StepBase } from './step-parts.ts';
 import type { VERBS, Verb } from './verbs/index.ts';
-import type { WatchRules } from './watch-levels.ts';
+import type { WatchProfile } from './watch-profiles.ts';
 
 export type { ClusterModel } from './cluster-model.ts';
 
@@ -79,14 +80,14 @@ export interface ScenarioModel extends MonitoredChecks {
   readonly fails: ExpectedFailure | undefined;
   /** Absent if there are none. */
   readonly notes?: readonly LocatedNote[];
-  /** The codes of the notes about checks that the cluster's `without` suppresses. Absent if there are none. */
-  readonly silencedNotes?: readonly string[];
+  /** From the `without` of the cluster, the scenario, its steps and its checks. Absent if there are none. */
+  readonly waivers?: readonly Waiver[];
   /** Set in a replay that waits at its end for background jobs, and fails if they cause a disruption. */
   readonly awaitsJobs?: boolean;
   /** Set in a strict run: clients confirm every moment at which `cluster: serving` was claimed, without a budget. */
   readonly triesAllMoments?: boolean;
   /** Set in a strict run, which then records what these rules need. */
-  readonly watchRules?: WatchRules;
+  readonly watchProfile?: WatchProfile;
 }
 
 /** An item of `eventually`. */

@@ -111,8 +111,6 @@ export type Check =
       readonly options: Readonly<Record<string, unknown>>;
       /** The options that the file does not set, and that have their default. */
       readonly defaulted?: readonly string[];
-      /** The codes of the notes that its `without` turns off. Absent if there are none. */
-      readonly excused?: readonly string[];
       readonly title: string;
       readonly writtenTitle?: string;
       readonly at: Span;

@@ -4,17 +4,12 @@ import type { Observation } from '../base/observation.ts';
 import type { StepResult } from '../result/step.ts';
 import type { Subject } from '../rules/judge.ts';
 import type { Step } from '../scenario/model.ts';
-import type { Check } from '../scenario/step-parts.ts';
 import type { FailureReason } from './failure-draft.ts';
 import type { PassedChecks, StepOutcome } from './outcome.ts';
 import type { StepScope } from './step-scope.ts';
 
-/** Records a fact for the strict rules. `checks` are those that it is about, whose own `without` applies. */
-export type Observe = (
-  observation: Observation,
-  subject: Subject,
-  checks?: readonly Check[],
-) => void;
+/** Records a fact for the rules. */
+export type Observe = (observation: Observation, subject: Subject) => void;
 
 export type Dispatch = (step: Step) => Promise<StepOutcome | void>;
 

@@ -47,8 +47,8 @@ export interface PassedChecks {
   /** The end of the step's `within`. */
   readonly deadlineUs?: number;
   lapseOf?(check: Check): Lapse | undefined;
-  /** The step got the note `check/too-soon`. */
-  readonly isTooSoon?: boolean;
+  /** If the step has `within` and no `for`: when that window opened. */
+  readonly awaitedFromUs?: number | undefined;
 }
 
 /** A check held in time, as `since` allows, but no longer does when its step ends. */

@@ -10,8 +10,8 @@ export interface TimelineMode {
   readonly endsWithTimeline: boolean;
   /** How late a step with `at` may begin. */
   readonly slackUs: number;
-  /** Whether to note checks that already held before the last action. This needs checks without slack. */
-  readonly findsVacuousChecks: boolean;
+  /** Whether checks can be recorded before and after their step. This needs checks without slack. */
+  readonly canWatchChecks: boolean;
   /** Whether the cluster's `restart-times` can be imposed on its daemons. */
   readonly appliesRestartTimes: boolean;
   /** Set if waiting takes wall-clock time. A command is then killed this long after its limit. */

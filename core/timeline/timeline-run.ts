@@ -8,25 +8,24 @@ import type { StepResult } from '../result/step.ts';
 import { Judge } from '../rules/judge.ts';
 import type { Rule } from '../rules/rule.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
-import { leaves } from '../scenario/step-parts.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
 import { Commands } from './actions/commands.ts';
 import { FileEdits } from './actions/edits.ts';
 import { Shutdowns } from './actions/shutdowns.ts';
 import { Supervisor } from './actions/supervisor.ts';
 import { Terminals } from './actions/terminals.ts';
-import { ActionLog } from './assertions/action-log.ts';
 import { collectChecks, eventKindsReadByChecks } from './assertions/check-needs.ts';
 import { ClientEvidence } from './assertions/client-evidence.ts';
 import { FaultEffectChecker } from './assertions/effects.ts';
+import { exerciseGoalObserver } from './assertions/exercise-goals.ts';
 import type { LocatedFailure } from './assertions/expected-failure.ts';
 import { JobDisruptions } from './assertions/job-disruptions.ts';
 import { findingObserver } from './assertions/missed-steps.ts';
 import type { Monitor } from './assertions/monitor.ts';
 import { NamedSubjects } from './assertions/named-subjects.ts';
 import { RefusedDisruptions } from './assertions/refused-disruptions.ts';
+import { StepOrder, stepsAfterSetup } from './assertions/step-order.ts';
 import { StepSignals } from './assertions/step-signals.ts';
-import { VacuousChecks } from './assertions/vacuous-checks.ts';
 import type { FailureDraft, FailureReason, OtherFailureDraft } from './failure-draft.ts';
 import type { Observe, RunObserver } from './observer.ts';
 import type { StepOutcome } from './outcome.ts';
@@ -69,12 +68,7 @@ export class TimelineRun implements RunnerContext {
   readonly failures = new RunFailure(this);
   /** Turns what the parts `observe` into notes. */
   readonly judge: Judge;
-  readonly observe: Observe = (observation, subject, checks = []) =>
-    this.judge.observe(
-      observation,
-      subject,
-      leaves(checks).flatMap(({ excused = [] }) => excused),
-    );
+  readonly observe: Observe = (observation, subject) => this.judge.observe(observation, subject);
   readonly observers: RunObserver[];
 
   readonly probes: ProbeMonitor;
@@ -90,8 +84,7 @@ export class TimelineRun implements RunnerContext {
   readonly clientEvidence: ClientEvidence;
   readonly jobs: BackgroundJobs;
   readonly changingSteps: ChangingSteps;
-  readonly actions: ActionLog;
-  readonly vacuousChecks: VacuousChecks;
+  readonly stepOrder: StepOrder;
   readonly runWatch: RunWatch | undefined;
   /** Set in a replay that tests whether passed checks stay true. */
   replayWatch: ReplayWatch | undefined;
@@ -128,7 +121,7 @@ export class TimelineRun implements RunnerContext {
     this.faultState = new FaultState(view.tracker.part('faults'));
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
     const rules = registry.plugins.flatMap((plugin) => (plugin.strictRules ?? []) as Rule[]);
-    this.judge = new Judge({ silencedNotes: scenario.silencedNotes, rules }, scenario.notes);
+    this.judge = new Judge({ waivers: scenario.waivers, rules }, scenario.notes);
     const refusedDisruptions = new RefusedDisruptions(timeline, this.observe);
 
     this.jobs = new BackgroundJobs(
@@ -138,8 +131,7 @@ export class TimelineRun implements RunnerContext {
     );
     this.changingSteps = new ChangingSteps(timeline, this.jobs, registry);
     const jobDisruptions = new JobDisruptions(this, this.jobs);
-    this.actions = new ActionLog(this);
-    this.vacuousChecks = new VacuousChecks(this, this.actions);
+    this.stepOrder = new StepOrder(stepsAfterSetup(scenario));
 
     const recordedKinds = alwaysRecordedKinds(registry);
     this.probes = new ProbeMonitor(timeline);
@@ -152,15 +144,14 @@ export class TimelineRun implements RunnerContext {
     this.workloads = new Workloads(this, this.histories);
     this.measures = new Measures(this, this.workloads);
     this.runWatch =
-      scenario.watchRules && mode.findsVacuousChecks
-        ? new RunWatch(this, scenario.watchRules)
+      scenario.watchProfile && mode.canWatchChecks
+        ? new RunWatch(this, scenario.watchProfile)
         : undefined;
 
     // At any one moment, the notes of a run have the order of their observers.
     this.observers = compact([
-      this.actions,
       this.changingSteps,
-      this.vacuousChecks,
+      exerciseGoalObserver(this),
       this.runWatch,
       this.supervisor,
       refusedDisruptions,

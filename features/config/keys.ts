@@ -1,7 +1,5 @@
 /** The keys of a configuration file. docs/reference/command-line.md and `--print-config` use this table. */
 
-import { LATEST_STRICT_LEVEL } from '../../core/rules/levels.ts';
-
 export type ConfigShape = 'text' | 'texts' | 'number' | 'duration' | 'flag' | 'limits' | 'risks';
 
 /** The shapes of keys that have no flag. */
@@ -21,6 +19,8 @@ export interface ConfigKey {
    */
   readonly decides: boolean;
   readonly about: string;
+  /** Accepted, but shown neither in the manual nor by `--print-config`. */
+  readonly isUnlisted?: boolean;
 }
 
 const KEYS = {
@@ -58,12 +58,14 @@ const KEYS = {
   strict: {
     shape: 'flag',
     decides: true,
-    about: 'The oldest strict mode, unless `strictLevel` is set. Use that instead',
+    about:
+      '`false` keeps notes from deciding the verdict, so that a run which proves nothing can pass',
   },
   strictLevel: {
     shape: 'number',
     decides: true,
-    about: `${LATEST_STRICT_LEVEL} turns on strict mode, which fails a scenario if a check is vacuous. A lower number keeps an older release's rules`,
+    about: 'The same as `strict: true`',
+    isUnlisted: true,
   },
   applyToPlay: {
     shape: 'flag',

@@ -2,7 +2,6 @@
 
 import { booleanOf } from '../../core/base/util/booleans.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
-import { selectedLevel } from '../../core/rules/levels.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
 import { keyOf, readStrings, readValue, type ValueParser } from './entries.ts';
 import { type DecidingKey, isMapShape } from './keys.ts';
@@ -31,13 +30,13 @@ type Values = { readonly [K in DecidingKey]?: ReturnType<(typeof PARSERS)[K]> };
 
 /** @throws ConfigProblems for unknown keys, and for invalid values of the keys that decide a run */
 export function readSettings(config: LoadedConfig): DecidingSettings {
-  const { seed, seeds, uptime, software, maxTime, strict, strictLevel } = readValues(config);
+  const { seed, seeds, uptime, software, maxTime, strict = true } = readValues(config);
   return {
     seeds: seeds ?? (seed === undefined ? undefined : [seed]),
     uptime: uptime && { range: uptime, overrides: false },
     software,
     maxTime,
-    strictLevel: selectedLevel({ strict, strictLevel }),
+    isStrict: strict,
   };
 }
 

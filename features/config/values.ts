@@ -13,7 +13,6 @@ import {
   parseDurationRange,
 } from '../../core/plugin/values/duration.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import { STRICT_LEVEL_CHOICES, STRICT_LEVELS, type StrictLevel } from '../../core/rules/levels.ts';
 import { JAVA_PRODUCT, javaReleaseOf } from '../../core/stdlib/java/version.ts';
 
 /** Commander prints the whole message. A configuration file shows its two parts separately. */
@@ -65,9 +64,9 @@ export function readVersions(texts: string, before: Versions | undefined): Versi
   return { ...before, ...Object.fromEntries(pairs) };
 }
 
-export function readStrictLevel(text: string): StrictLevel {
-  const level = STRICT_LEVELS.find((candidate) => String(candidate) === text);
-  return level ?? throwBadChoice(text, 'strict level', STRICT_LEVEL_CHOICES);
+/** Whatever level a project has set, it means strict mode. */
+export function readStrictLevel(text: string): true {
+  return /^[1-5]$/.test(text) || throwBadChoice(text, 'strict level', '1 to 5');
 }
 
 /** Parses a positive duration, such as `90s` or `1m30s`, into microseconds. */

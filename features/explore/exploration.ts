@@ -98,8 +98,6 @@ export interface StormFinding {
   readonly images?: readonly ProgramImage[] | undefined;
   /** If the service did not return during a fault: the roles that the fault hit, and why each could lose a daemon. */
   readonly spares?: readonly RoleWithSpare[] | undefined;
-  /** Set if the finding is a note, so that `scenario` fails only from this strict level on. */
-  readonly strictLevel?: number | undefined;
   /** The lines of the failure report that explain it. */
   readonly reasons: readonly string[];
   /** The largest harm of each kind in its storms. */

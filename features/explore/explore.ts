@@ -9,7 +9,6 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
-import type { StrictLevel } from '../../core/rules/levels.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { Shard } from '../../report/reporter.ts';
@@ -37,7 +36,7 @@ import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { notesOnAudit } from './history-audit.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
-import { findUnfinishedOpening, isOpeningRequired, openingCases } from './opening-progress.ts';
+import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
 import { untestedShards } from './real/clients.ts';
 import { noteOnDoubt, noteOnPassAlone, noteOnUnconfirmed, notesOnExits } from './real/doubt.ts';
 import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
@@ -65,8 +64,6 @@ export interface ExploreOptions {
   /** Returns true if the exploration should stop at this finding. */
   readonly isEnough: (finding: StormFinding) => boolean;
   readonly verifiesDeterminism: boolean;
-  /** The project's strict level. Storms are not strict runs, but the audit of histories and the verdict follow it. */
-  readonly projectLevel?: StrictLevel | undefined;
   readonly hasTimeLimit?: boolean;
   /** Returns true once no more storms should start. */
   readonly isOver: () => boolean;
@@ -112,11 +109,9 @@ export async function explore(
   const subjects: ScenarioUnderTest[] = [];
   for (const [index, scenario] of scenarios.entries())
     subjects.push(await prepareScenarioUnderTest(scenario, index, runner, options.vary));
-  return new Explorer(
-    new StormRunner(runner, subjects, options.projectLevel),
-    options,
-    listener,
-  ).run(scenarios[0]!.model.file);
+  return new Explorer(new StormRunner(runner, subjects), options, listener).run(
+    scenarios[0]!.model.file,
+  );
 }
 
 class Explorer {
@@ -208,17 +203,16 @@ class Explorer {
     };
     const coverage = { ...this.coverage, combinations, opening };
     const notes = noteFields([...this.notes, ...this.misspeltCauses()]);
-    const { runs, shard, projectLevel } = this.options;
+    const { runs, shard } = this.options;
 
     // With more shards than storms, some shards are empty. Do not report those as untested.
     const isShard = shard !== undefined;
     const isEmptyShard = isShard && shard.index > runs;
     const untested = isEmptyShard
       ? undefined
-      : (untestedReason(storms, coverage, isShard) ??
-        untestedShards(this.trials.subjects, projectLevel));
+      : (untestedReason(storms, coverage, isShard) ?? untestedShards(this.trials.subjects));
     const share = shareOfOpening(this.opening, shard);
-    const unfinishedOpening = findUnfinishedOpening(share, this.ranOpening, projectLevel);
+    const unfinishedOpening = findUnfinishedOpening(share, this.ranOpening);
 
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
@@ -268,13 +262,13 @@ class Explorer {
   private async runStorms(earlierStorms: number): Promise<void> {
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
     const { guides, opening } = this;
-    const { hasTimeLimit = false, projectLevel } = this.options;
+    const { hasTimeLimit = false } = this.options;
     const queue = new StormQueue(guides, {
       ...this.options,
       hasOwnService,
       isReal: this.trials.subjects.some(({ isReal }) => isReal),
       opening,
-      isOpeningUrgent: hasTimeLimit && isOpeningRequired(projectLevel),
+      isOpeningUrgent: hasTimeLimit,
       earlier: earlierStorms,
     });
 

@@ -16,8 +16,7 @@ import { serverNotBack } from '../../core/rules/histories/server-not-back.ts';
 import { unexplainedRefusal } from '../../core/rules/histories/unexplained-refusal.ts';
 import { unreadServer } from '../../core/rules/histories/unread-server.ts';
 import { writeWithoutServer } from '../../core/rules/histories/write-without-server.ts';
-import { failingLevel, LATEST_STRICT_LEVEL, type StrictLevel } from '../../core/rules/levels.ts';
-import { applyStrict } from '../../core/runner/verdict/verdict.ts';
+import { applyNotes } from '../../core/runner/verdict/verdict.ts';
 import { type Diagnostic, diagnostic } from '../trials/diagnostic.ts';
 import type { FailureSignature } from '../trials/symptom.ts';
 import type { Storm } from './storm/storm.ts';
@@ -31,11 +30,7 @@ const TITLES: Readonly<Record<string, string>> = {
   [unexplainedRefusal.code]: 'a running server refuses its final read',
   [dirtyRead.code]: 'clients read a value that later disappears',
 };
-/**
- * These fail a storm only at the project's strict level. A client may fail over by itself, and a service may show
- * uncommitted writes by design, but older projects have had no reason to say so.
- */
-const STRICT_ONLY = [deadServerAnswered.code, dirtyRead.code];
+const ALWAYS_FAILING = [writeWithoutServer.code, deadServerAnswered.code, dirtyRead.code];
 
 /** Returns the notes that may fail a storm. */
 export function auditNotes(result: ScenarioResult): Note[] {
@@ -60,17 +55,15 @@ export function withTimeToRecover(storm: Storm, result: ScenarioResult): Storm |
 export function auditFailure(
   storm: Storm,
   result: ScenarioResult,
-  projectLevel: StrictLevel | undefined,
 ): { result: ScenarioResult; symptom: FailureSignature } | undefined {
-  const counts = (note: Note) => note.code in TITLES && failsStorm(note, storm, projectLevel);
+  const counts = (note: Note) => note.code in TITLES && failsStorm(note, storm);
   const note = auditNotes(result).find(counts);
-  const judged = applyStrict(result, LATEST_STRICT_LEVEL, counts);
+  const judged = applyNotes(result, counts);
   if (!note || !judged.failure) return undefined;
 
-  const { code, message } = note;
-  const hint = `${judged.failure.hint} The saved scenario fails with \`--strict-level ${failingLevel(note)}\`.`;
+  const { code } = note;
   return {
-    result: { ...judged, failure: { ...judged.failure, message: english(message), hint } },
+    result: judged,
     symptom: { name: code.split('/')[1]!, title: TITLES[code]!, detail: '', isExact: true },
   };
 }
@@ -84,9 +77,8 @@ export function notesOnAudit(result: ScenarioResult, isReal: boolean): Diagnosti
     );
 }
 
-function failsStorm(note: Note, { awaits }: Storm, projectLevel = 0): boolean {
-  if (note.code === writeWithoutServer.code) return true;
-  if (STRICT_ONLY.includes(note.code)) return projectLevel >= failingLevel(note);
+function failsStorm(note: Note, { awaits }: Storm): boolean {
+  if (ALWAYS_FAILING.includes(note.code)) return true;
   return awaits?.servers === true && isAboutFormerReader(note);
 }
 

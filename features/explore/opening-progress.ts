@@ -1,15 +1,8 @@
 /** Finds how much of the opening a search has left untried, and whether it may pass all the same. */
 
 import { unique } from '../../core/base/util/lists.ts';
-import type { StrictLevel } from '../../core/rules/levels.ts';
 import type { Coverage, Exploration, UnfinishedOpening } from './exploration.ts';
 import type { OpeningStorm } from './storm/storm.ts';
-
-const REQUIRED_FROM_LEVEL: StrictLevel = 5;
-
-export function isOpeningRequired(projectLevel = 0): boolean {
-  return projectLevel >= REQUIRED_FROM_LEVEL;
-}
 
 /** The keys of `coverage.opening` that these storms cover. */
 export function openingCases(storms: readonly OpeningStorm[]): string[] {
@@ -25,14 +18,12 @@ export function openingCases(storms: readonly OpeningStorm[]): string[] {
 export function findUnfinishedOpening(
   share: readonly OpeningStorm[],
   ranStorms: ReadonlySet<string>,
-  projectLevel?: number,
 ): UnfinishedOpening | undefined {
   const total = openingCases(share).length;
   const untried = openingCases(share).filter((name) => !ranStorms.has(name)).length;
   if (untried === 0) return undefined;
 
-  const isRequired = isOpeningRequired(projectLevel);
-  return { untried, total, progress: (total - untried) / total, isRequired };
+  return { untried, total, progress: (total - untried) / total, isRequired: true };
 }
 
 export function mergeUnfinishedOpenings(

@@ -2,7 +2,6 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
-import type { StrictLevel } from '../../core/rules/levels.ts';
 import { blankFailure } from '../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
@@ -77,7 +76,6 @@ export class StormRunner {
   constructor(
     readonly runner: TrialRunner,
     readonly subjects: readonly ScenarioUnderTest[],
-    private readonly projectLevel?: StrictLevel,
   ) {}
 
   /** With `verifies`, reruns the storm in threads and compares traces. @throws QuorateError explore/invalid-storm */
@@ -181,7 +179,7 @@ export class StormRunner {
     const { result, coverage, harms, doubt, logs } = output;
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
     const symptom = doubt ? undefined : classifyFailure(result, phase);
-    const audited = doubt ? undefined : auditFailure(storm, result, this.projectLevel);
+    const audited = doubt ? undefined : auditFailure(storm, result);
 
     await output.completeLogs?.(audited?.result ?? result);
     return { storm, result, coverage, harms, phase, symptom, doubt, logs, ...audited };

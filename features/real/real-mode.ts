@@ -11,7 +11,7 @@ export function realMode(pace: Pacer, slackMs: number): RunMode {
     checksInvariants: false,
     slackUs: slackMs * 1_000,
     // Every check has a `within`, for slack.
-    findsVacuousChecks: false,
+    canWatchChecks: false,
     appliesRestartTimes: false,
     pace,
     attach: ({ timelineRun }) => ({

@@ -41,7 +41,7 @@ export function notesOnUnreportedPrograms(
   registry: Registry,
   realPlugins: readonly RealPlugin[],
 ): Note[] {
-  const settings = { silencedNotes: scenario.silencedNotes, rules: REAL_RULES };
+  const settings = { waivers: scenario.waivers, rules: REAL_RULES };
   return leaves(collectChecks(scenario))
     .filter((check) => check.expectation === 'event')
     .flatMap((check) => {

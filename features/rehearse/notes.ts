@@ -2,6 +2,7 @@
 
 import { compact, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
+import { isHistoryUndecided } from '../../core/result/verdict.ts';
 import { capitalized, joinNames } from '../../report/document/wording.ts';
 import { humanDuration } from '../../report/text/units.ts';
 import { listJudgements } from '../changes/changes.ts';
@@ -12,7 +13,6 @@ import { daemonChanges, hostNamed } from '../changes/subject.ts';
 import { describeLowerTolerance, listLowerTolerances } from '../changes/tolerance.ts';
 import { BROKEN_WITHOUT_FAULT, describeOpenAssumption, openAssumption } from '../import/index.ts';
 import { type Diagnostic, diagnostic, diagnosticOfCaveat } from '../trials/diagnostic.ts';
-import { isUndecided } from '../trials/facts.ts';
 import { countLosses } from '../trials/measurements.ts';
 import { describeStartTimes } from '../trials/start-times.ts';
 import { guessedDaemons } from '../trials/target.ts';
@@ -290,7 +290,8 @@ function describeUnsimulatedChanges(
 function describeClientGaps(changes: Changes, { trial, hasNewClients }: Evidence): string[] {
   const { result, services } = trial;
   const changesClients = changes.settings.some(({ file }) => file.endsWith('.xml'));
-  const reachedEnd = result.failure?.step === 'end' || result.passed || isUndecided(result.failure);
+  const reachedEnd =
+    result.failure?.step === 'end' || result.passed || isHistoryUndecided(result.failure);
   const unverified = services.filter((service) => reachedEnd && !countLosses(service, result));
 
   return compact([

@@ -6,11 +6,12 @@
 import { isRecord } from '../../core/base/util/records.ts';
 import type { ClusterModel, SavedFinding } from '../../core/scenario/cluster-model.ts';
 import { isSpan } from '../../core/scenario/fingerprint/inputs.ts';
-import type { Step } from '../../core/scenario/model.ts';
+import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { FINDING_BY_FORMAT } from '../../core/scenario/saved-finding.ts';
 import { withStoredSubject } from '../../core/scenario/step-title.ts';
 import type { RecordingHeader } from './recording.ts';
 
+type RecordedScenario = ScenarioModel & { readonly silencedNotes?: readonly string[] };
 type RecordedCluster = ClusterModel & { readonly findingFormat?: SavedFinding['format'] };
 
 /** Their option `contains` was a single string. */
@@ -37,13 +38,17 @@ export function upgradeValue(value: unknown): unknown {
 
 export function upgradeHeader(header: RecordingHeader): UpgradedHeader {
   const { scenario, neighbours, listsDisabledInvariants } = header;
-  const { seedLimits = [] } = scenario;
+  const { seedLimits = [], silencedNotes = [], ...model }: RecordedScenario = scenario;
+  const waivers = [
+    ...(model.waivers ?? []),
+    ...silencedNotes.map((code) => ({ code, because: 'it was turned off', at: scenario.at })),
+  ];
   const { findingFormat, ...cluster }: RecordedCluster = scenario.cluster;
   const finding = findingFormat && { finding: FINDING_BY_FORMAT[findingFormat] };
 
   return {
     ...header,
-    scenario: { ...scenario, seedLimits, cluster: { ...cluster, ...finding } },
+    scenario: { ...model, seedLimits, waivers, cluster: { ...cluster, ...finding } },
     skipsInvariants: neighbours.length > 0 && !listsDisabledInvariants,
   };
 }

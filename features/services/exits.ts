@@ -5,6 +5,7 @@
  */
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
+import { isWaivedEverywhere } from '../../core/rules/waiver.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
@@ -52,7 +53,7 @@ export function watchRestartedMembers(
   { scenario, runWatch }: TimelineRun,
   lastStartUs: number,
 ): void {
-  if (scenario.watchRules?.hasShortWatch && !scenario.silencedNotes?.includes(memberExited.code))
+  if (scenario.watchProfile?.hasShortWatch && !isWaivedEverywhere(scenario, memberExited.code))
     runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
 }
 
@@ -104,7 +105,7 @@ class StartMonitor {
   }
 
   onState(record: RecordOf<typeof EVENT_KIND.state>): void {
-    const mayExit = this.timelineRun.scenario.silencedNotes?.includes(memberExited.code);
+    const mayExit = isWaivedEverywhere(this.timelineRun.scenario, memberExited.code);
     if (this.startingStep === undefined || mayExit) return;
 
     const program = this.programNamed(record.data.role);

@@ -111,7 +111,7 @@ export async function runWithCommands(
     ];
 
     // The members' states and data are for the report of a failure. Notes and strict rules can still fail a run that passed.
-    mayFail = !result.passed || notes.length > 0 || scenario.watchRules !== undefined;
+    mayFail = !result.passed || notes.length > 0 || scenario.watchProfile !== undefined;
     const realProcesses = {
       lagMs: stalls.lagMs,
       ...(stalled.isRepeatable && { isRepeatable: true }),
@@ -148,8 +148,8 @@ function toResult(cut: MemberPowerCut): PowerCut {
   return result;
 }
 
-function notesOnDrops({ at, silencedNotes }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {
-  const settings = { silencedNotes, rules: SERVICES_RULES };
+function notesOnDrops({ at, waivers }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {
+  const settings = { waivers, rules: SERVICES_RULES };
   return notesOn(
     { kind: 'delay-ended', droppedPackets: delayDrops },
     { title: 'timeline', at },

@@ -9,7 +9,6 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { TraceEvent } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { StepResult } from '../../core/result/step.ts';
-import { STRICT_LEVEL_CHOICES, STRICT_LEVELS, type StrictLevel } from '../../core/rules/levels.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { withSeeds } from '../../core/runner/planned-run.ts';
@@ -45,13 +44,13 @@ import type { RunVariant } from './repeats.ts';
 import { PlayedRun } from './run.ts';
 import { resolveSettings } from './settings.ts';
 import { runAndSettle } from './settled-run.ts';
-import { readSource, type ScenarioSource } from './source.ts';
+import { INLINE_NAME, readSource, type ScenarioSource } from './source.ts';
 
 /** The options of `play` and `playAll`. */
 export interface PlayOptions<P extends readonly GivenPlugin[] = readonly []> extends SharedOptions {
   /**
    * Factories of additional plugins, such as `[() => makeStub()]`. They replace the cluster's plugins of the same name.
-   * Each simulation gets a new instance, and the last one sees exactly the reported run. Bare objects are deprecated.
+   * Each simulation gets a new instance, and the last one sees exactly the reported run.
    */
   readonly plugins?: P;
   /** The cluster, if the scenario names none: a path, or the content of a cluster file. */
@@ -64,10 +63,10 @@ export interface PlayOptions<P extends readonly GivenPlugin[] = readonly []> ext
   readonly uptime?: string;
   /** The wall-clock time limit of each run. It cannot interrupt an infinite loop on the test's own thread. */
   readonly timeoutMs?: number;
-  /** Fails the run if one of its checks gets a note that it proved too little, as `--strict` does. */
+  /** `false` keeps notes from deciding the verdict, as `--no-strict` does. */
   readonly strict?: boolean;
-  /** Like `strict`, with the rules up to this level. `strict: true` alone is the project's level, or else level 1. */
-  readonly strictLevel?: StrictLevel;
+  /** The same as `strict: true`. */
+  readonly strictLevel?: number;
   /**
    * The project's configuration file: its path, `true` for the nearest one from `folder`, or `false` for none. Other
    * options override it. Default: the project's `applyToPlay` for a file that `quorate run` would run in the same way;
@@ -129,6 +128,8 @@ export async function playAll<const P extends readonly GivenPlugin[] = readonly 
   });
 }
 
+const SEVERITY = { pass: 0, unknown: 1, fail: 2 };
+
 async function runAll<P extends readonly GivenPlugin[]>(
   scenarios: readonly ScenarioModel[],
   loaded: Loaded,
@@ -144,7 +145,8 @@ async function runAll<P extends readonly GivenPlugin[]>(
       suite.judge(result, place),
     );
     const earlier = reportedRuns.get(scenario);
-    if (!earlier || (earlier.passed && !run.passed)) reportedRuns.set(scenario, run);
+    if (!earlier || SEVERITY[run.verdict] > SEVERITY[earlier.verdict])
+      reportedRuns.set(scenario, run);
   }
 
   return [...reportedRuns.values()];
@@ -153,6 +155,8 @@ async function runAll<P extends readonly GivenPlugin[]>(
 interface Loaded extends Pick<LoadedFiles, 'scenarios' | 'sources' | 'registries' | 'warnings'> {
   readonly plugins: GivenPlugins;
   readonly settings: DecidingSettings;
+  /** Whether the scenario is written in the test, and not in a file. */
+  readonly isInTest: boolean;
 }
 
 async function load(
@@ -187,8 +191,9 @@ async function load(
   const selected = scenarios.filter(
     (scenario) => options.name === undefined || scenario.name === options.name,
   );
+  const isInTest = name === INLINE_NAME;
   if (selected.length > 0)
-    return { scenarios: selected, sources, registries, warnings, plugins, settings };
+    return { scenarios: selected, sources, registries, warnings, plugins, settings, isInTest };
 
   const names = formatList(scenarios.map((scenario) => scenario.name));
   throw new WrongScenario(`there is no scenario \`${options.name}\`; the scenarios are ${names}`);
@@ -199,13 +204,6 @@ function validateOptions(options: PlayOptions<readonly GivenPlugin[]>): void {
   const { plugins: given = [], executor, timeoutMs = 1 } = options;
   if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
     throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
-  }
-
-  const { strictLevel = 1 } = options;
-  if (!STRICT_LEVELS.includes(strictLevel)) {
-    throw new RangeError(
-      `\`${strictLevel}\` is not a valid strictLevel; use the number ${STRICT_LEVEL_CHOICES}`,
-    );
   }
 
   if (executor === 'threads' && given.length > 0) {
@@ -228,7 +226,7 @@ function queueInlineRun<T>(start: () => Promise<T>): Promise<T> {
 async function runOne<P extends readonly GivenPlugin[]>(
   scenario: ScenarioModel,
   seed: number,
-  { sources, registries, plugins, warnings, settings }: Loaded,
+  { sources, registries, plugins, warnings, settings, isInTest }: Loaded,
   options: PlayOptions<P>,
   judge: (result: ScenarioReport) => ScenarioReport,
 ): Promise<PlayedRun<P>> {
@@ -250,6 +248,7 @@ async function runOne<P extends readonly GivenPlugin[]>(
       scenario,
       seed,
       settings,
+      isInTest,
       plugins,
       // With `threads`, the user's code must stay out of the test's thread in replays too.
       run: (model, variant) =>

@@ -11,6 +11,7 @@ import { sharedMemory } from '../../core/rules/plugin-code/shared-memory.ts';
 import { undeclaredEvent } from '../../core/rules/plugin-code/undeclared-event.ts';
 import { undeclaredField } from '../../core/rules/plugin-code/undeclared-field.ts';
 import { unknownOption } from '../../core/rules/plugin-code/unknown-option.ts';
+import { isWaivedEverywhere } from '../../core/rules/waiver.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { formatProblems } from '../../report/problems.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
@@ -79,12 +80,12 @@ function isAboutPluginCode({ code, message }: Note): boolean {
 /** Nothing shows that the plugin relies on the sharing, so this is not among the `warnings` that a test may assert on. */
 export function noteSharedMemory(
   objects: readonly PluginDefinition[],
-  { silencedNotes }: ScenarioModel,
+  scenario: ScenarioModel,
 ): string[] {
   const hasPrograms = objects.some(
     ({ roles, commands, workloads }) => roles ?? commands ?? workloads,
   );
-  if (!hasPrograms || silencedNotes?.includes(sharedMemory.code)) return [];
+  if (!hasPrograms || isWaivedEverywhere(scenario, sharedMemory.code)) return [];
   warnOnce(OBJECT_NOTE, sharedMemory.code);
   return [OBJECT_NOTE];
 }

@@ -8,8 +8,8 @@ import type { CallLog, LoggedCall } from '../../core/result/call-log.ts';
 import type { Failure } from '../../core/result/failure.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
-import { isAboutCheck } from '../../core/rules/levels.ts';
-import { NOT_MODELLED_FAILURE } from '../../core/scenario/fails.ts';
+import { type RunVerdict, verdictOf } from '../../core/result/verdict.ts';
+import { RULES } from '../../core/rules/catalogue.ts';
 import { drawFailure } from '../../report/failure/failure.ts';
 import { formatRunFacts, placedText, runNotes } from '../../report/outcome.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
@@ -67,6 +67,11 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
 
   get name(): string {
     return this.result.name;
+  }
+
+  /** `unknown` if the run has neither proved nor refuted its claim. */
+  get verdict(): RunVerdict {
+    return verdictOf(this.result);
   }
 
   get passed(): boolean {
@@ -133,14 +138,16 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
     const { columns } = options;
     const style = styleFor(options.colour ?? false);
     const result = this.#mask().inData(this.result);
-    const outcome = result.passed ? style.green('passed') : style.red('failed');
+    const outcome = result.passed
+      ? style.green('passed')
+      : style.red(this.verdict === 'fail' ? 'failed' : 'unknown');
     const verdict =
       result.skipped === undefined ? outcome : style.yellow(`skipped: ${result.skipped}`);
 
     // The warnings about checks are among the notes of the run.
     const warnings = this.#mask()
       .inData(this.warnings)
-      .flatMap(({ code, message, at }) => (isAboutCheck(code) ? [] : { text: message, at }));
+      .flatMap(({ code, message, at }) => (code in RULES ? [] : { text: message, at }));
     const notes = (this.#data.notes ?? []).map((text) => ({ text, at: undefined }));
     const lines = [
       `   ${style.bold(result.name)}   ${style.dim(result.file)}`,
@@ -179,8 +186,7 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
       );
     }
 
-    const hasNoVerdict = failure.exit !== 1 || failure.by === NOT_MODELLED_FAILURE;
-    if (by === undefined && hasNoVerdict) {
+    if (by === undefined && this.verdict === 'unknown') {
       const message = `${this.name} should have failed, but ended without a verdict, by \`${failure.by}\``;
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
     }

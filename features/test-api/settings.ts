@@ -3,7 +3,6 @@
 import { resolve } from 'node:path';
 import { english } from '../../core/base/errors/message.ts';
 import { parseDurationRange } from '../../core/plugin/values/duration.ts';
-import { type StrictLevel, selectedLevel } from '../../core/rules/levels.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import { ConfigProblems } from '../config/problems.ts';
@@ -14,7 +13,7 @@ interface DecidingOptions {
   readonly seed?: number;
   readonly uptime?: string;
   readonly strict?: boolean;
-  readonly strictLevel?: StrictLevel;
+  readonly strictLevel?: number;
 }
 
 /**
@@ -40,7 +39,7 @@ export async function resolveSettings(
     ...settings,
     ...(seed !== undefined && { seeds: [seed] }),
     ...(uptime !== undefined && { uptime: readUptime(uptime) }),
-    strictLevel: selectedLevel({ strict, strictLevel: strictLevel ?? settings.strictLevel }),
+    isStrict: strict ?? (strictLevel !== undefined || settings.isStrict),
   };
 }
 

@@ -4,7 +4,7 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { replayOptions } from '../../core/runner/replay/replay.ts';
 import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
-import { preparedForLevel, settleNotes } from '../../core/runner/verdict/verdict.ts';
+import { preparedForVerdict, settleNotes } from '../../core/runner/verdict/verdict.ts';
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
@@ -26,12 +26,13 @@ export interface RunPlan {
   readonly scenario: ScenarioModel;
   readonly seed: number;
   readonly settings: DecidingSettings;
+  readonly isInTest: boolean;
   readonly plugins: GivenPlugins;
   run(scenario: ScenarioModel, variant: RunVariant): Promise<RunReport>;
 }
 
 /**
- * Replays are needed to probe clients and to apply a strict level. A plugin that the test has passed in may keep state
+ * Replays are needed to probe clients and to watch checks. A plugin that the test has passed in may keep state
  * between simulations, so its replays must be verified. A run with real processes cannot be replayed.
  * @throws QuorateError plugin/not-repeatable or plugin/needs-factory
  */
@@ -41,7 +42,7 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
   const hasClients = checksServing(scenario);
   const needsVerifying =
     given.definitions.length > 0 &&
-    (hasClients || settings.strictLevel !== undefined) &&
+    (hasClients || settings.isStrict) &&
     commandPrograms(scenario.cluster).length === 0;
 
   try {
@@ -80,15 +81,23 @@ async function runWithoutReplays(
   return simulations.settle(report, () => Promise.reject(needsFactory()));
 }
 
-function simulationsOf({ scenario, seed, settings, plugins: given, run }: RunPlan): Simulations {
-  const { strictLevel } = settings;
+function simulationsOf({
+  scenario,
+  seed,
+  settings,
+  isInTest,
+  plugins: given,
+  run,
+}: RunPlan): Simulations {
+  const { isStrict } = settings;
   return {
     run: (variant) =>
-      run(preparedForLevel(scenario, strictLevel), { ...variant, ofSweep: isSweep(settings) }),
+      run(preparedForVerdict(scenario, isStrict), { ...variant, ofSweep: isSweep(settings) }),
     replay: (request, plugins) => run(scenario, { ...replayOptions(seed, request), plugins }),
     async settle(report, replay) {
       const result = await settleNotes(report.result, scenario, {
-        strictLevel,
+        isStrict,
+        isInTest,
         isSweep: isSweep(settings),
         // A note is not worth the risk that a test's plugin cannot be replayed.
         isExplained: given.definitions.length === 0 && isExplainedSeed(seed, settings.seeds),

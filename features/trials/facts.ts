@@ -4,10 +4,10 @@ import { compact } from '../../core/base/util/lists.ts';
 import { mapValues } from '../../core/base/util/records.ts';
 import type { FailureFacts, FaultFacts } from '../../core/plugin/declarations/failure-mode.ts';
 import type { Violation } from '../../core/plugin/matchers/world.ts';
-import type { Failure } from '../../core/result/failure.ts';
 import type { OutageResult } from '../../core/result/outage.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { CommandResult } from '../../core/result/step.ts';
+import { isHistoryUndecided } from '../../core/result/verdict.ts';
 import { sectionsOf } from '../../report/diagnosis/failure-fields.ts';
 import type { Plain } from './yaml-text.ts';
 
@@ -87,16 +87,10 @@ export function outageFacts(
   };
 }
 
-/** Whether a run failed only because its history proves nothing, which is neither harm nor an outage. */
-export function isUndecided(failure: Failure | undefined): boolean {
-  const kinds = ['no-write', 'no-read', 'no-final-read', 'undecided'];
-  return kinds.some((kind) => failure?.kind === `history/${kind}`);
-}
-
 /** Returns why the simulator aborted a run, for example on a watchdog or resource limit. Such a run is inconclusive. */
 export function unfinishedReason({ failure }: ScenarioResult): string | undefined {
   // An ordinary failure has exit code 1. These kinds also count as results of the run, whatever their exit code.
-  const isResult = failure?.kind === 'machine/program-threw' || isUndecided(failure);
+  const isResult = failure?.kind === 'machine/program-threw' || isHistoryUndecided(failure);
   return failure && failure.exit !== 1 && !isResult ? failure.message : undefined;
 }
 

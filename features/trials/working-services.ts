@@ -14,6 +14,7 @@ import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import type { Selector } from '../../core/plugin/matchers/selector.ts';
 import type { LeftOut } from '../../core/result/experiment-result.ts';
 import type { LogQuote } from '../../core/result/failure.ts';
+import { isHistoryUndecided } from '../../core/result/verdict.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import { pluginSpan } from '../../core/scenario/plugin-span.ts';
@@ -23,7 +24,7 @@ import { startCommand } from '../../core/scenario/validate/start-roles.ts';
 import { servicesOf, standInsNamedIn, standInsOf } from '../import/index.ts';
 import type { RunOutput } from '../run/pool/run-pool.ts';
 import type { ClusterDraft } from './cluster-files.ts';
-import { extractFailureFacts, isUndecided, outputLines } from './facts.ts';
+import { extractFailureFacts, outputLines } from './facts.ts';
 import type { Harm } from './harm.ts';
 import type { TrialOutput } from './runner.ts';
 import type { TrialClients } from './scenario.ts';
@@ -116,7 +117,7 @@ export async function findWorkingServices(
     const { failure } = run.result;
     // If only a final check (step `end`) failed, the services did start and serve their clients.
     const failsOnlyAtEnd = failure?.step === 'end' && failure.exit === 1;
-    if (!failure || isUndecided(failure) || failsOnlyAtEnd)
+    if (!failure || isHistoryUndecided(failure) || failsOnlyAtEnd)
       return { working: { variant, cluster, services, run }, broken, files };
 
     const failedToStart = pluginOfFailedSetup(run, initialCluster, unstarted);

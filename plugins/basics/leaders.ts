@@ -128,16 +128,11 @@ export function lossesOf(leaders: readonly ProcessView[], world: CheckWorld): Ev
 }
 
 /** The doubt about a check that counts leaders of which none can act. */
-export function deposedDoubt(
-  leaders: readonly ProcessView[],
-  meant: boolean,
-  world: QuorumWorld,
-): Verdict['doubt'] {
+export function deposedDoubt(leaders: readonly ProcessView[], meant: boolean): Verdict['doubt'] {
   return doubtOf(meant, {
     kind: 'powerless-leaders',
     role: leaders[0]!.program,
     hosts: leaders.map(({ host }) => host),
-    isOutOfSync: Boolean(lagOf(leaders, world)),
   });
 }
 

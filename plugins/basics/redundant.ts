@@ -64,7 +64,6 @@ export function checkRedundant(
     ...faultyHosts(servers, world),
   ];
 
-  // The strict levels are frozen, so a plugin's doubt can only inform.
   const { doubt } = verdicts.find((verdict) => verdict.doubt) ?? {};
 
   return (
@@ -73,7 +72,7 @@ export function checkRedundant(
     render({
       holds: true,
       saw: msg`[saw-cluster] the cluster is ${'redundant'}`,
-      doubt: doubt && { ...doubt, isMinor: true },
+      doubt,
     })
   );
 }

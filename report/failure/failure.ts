@@ -5,6 +5,7 @@ import type { Failure } from '../../core/result/failure.ts';
 import type { PowerCut } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { describeSeed } from '../../core/scenario/uptime.ts';
+import { outcomeBadge } from '../outcome.ts';
 import type { ReporterOptions, ScenarioReport } from '../reporter.ts';
 import { formatExcerpt } from '../text/excerpt.ts';
 import { type Style, styleFor } from '../text/style.ts';
@@ -118,7 +119,7 @@ export function failureTitle(
     ...headings(scenario.steps, failure.step),
     withStep && step?.title,
   ].filter(Boolean);
-  const badge = style.inverse(style.red(' FAIL '));
+  const badge = outcomeBadge(failure.isUnknown ? 'unknown' : 'failed', style);
   return `${badge} ${style.bold(titleParts.join(' > '))}   ${style.dim(`${where}   ${describeSeed(scenario)}`)}`;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The shortest report: one character per scenario. `·` passed, `x` failed, `!` defect in code, `?`
- * interrupted, `-` skipped. Failures and notes follow at the end.
+ * The shortest report: one character per scenario. `·` passed, `x` failed, `?` unknown, `!` defect in code,
+ * `~` interrupted, `-` skipped. Failures and notes follow at the end.
  */
 
 import { english } from '../../core/base/errors/message.ts';
@@ -24,8 +24,9 @@ import { TextReporter } from './text-reporter.ts';
 const SIGNS: Readonly<Record<RunStatus, string>> = {
   passed: '·',
   failed: 'x',
+  unknown: '?',
   broken: '!',
-  interrupted: '?',
+  interrupted: '~',
   skipped: '-',
 };
 
@@ -41,7 +42,14 @@ class DotReporter extends TextReporter {
   onScenarioEnd(scenario: ScenarioReport): void {
     const outcome = outcomeOf(scenario);
     const { green, red, yellow, dim } = this.style;
-    const paint = { passed: green, failed: red, broken: red, interrupted: yellow, skipped: dim };
+    const paint = {
+      passed: green,
+      failed: red,
+      unknown: yellow,
+      broken: red,
+      interrupted: yellow,
+      skipped: dim,
+    };
     this.options.write(paint[outcome](SIGNS[outcome]));
     this.written++;
     const columns = this.options.columns ?? DEFAULT_COLUMNS;

@@ -61,7 +61,7 @@ class GitHubActionsReporter extends TextReporter {
     if (!this.isSecondary) this.printTranscriptGroup(scenario);
 
     if (failure) {
-      const title = `${name} (${describeSeed(scenario)})`;
+      const title = `${failure.isUnknown ? 'UNKNOWN: ' : ''}${name} (${describeSeed(scenario)})`;
       const replay = failure.replay && `replay: ${failure.replay}`;
       const message = compact([summarizeFailure(failure), failure.hint, replay]).join('\n');
       this.annotate('error', markedPlace(failure).at, title, message);
@@ -114,7 +114,14 @@ class GitHubActionsReporter extends TextReporter {
 
   private printTranscriptGroup(scenario: ScenarioReport): void {
     const { style, options } = this;
-    const mark = { passed: '✓', failed: '✗', broken: '✗', interrupted: '?', skipped: '-' };
+    const mark = {
+      passed: '✓',
+      failed: '✗',
+      unknown: '?',
+      broken: '✗',
+      interrupted: '~',
+      skipped: '-',
+    };
     const title = `${mark[outcomeOf(scenario)]} ${scenario.name}`;
     const facts = formatRunFacts(scenario).join('   ');
     this.writeCommand('group', {}, `${title}   ${facts}`);

@@ -96,7 +96,14 @@ function tableRow(scenario: ScenarioReport): string {
   return `| ${cells.join(' | ')} |`;
 }
 
-const MARKS = { passed: '✅', failed: '❌', broken: '💥', interrupted: '⏸', skipped: '⏭' } as const;
+const MARKS = {
+  passed: '✅',
+  failed: '❌',
+  unknown: '❓',
+  broken: '💥',
+  interrupted: '⏸',
+  skipped: '⏭',
+} as const;
 
 function failureDetails(scenario: ScenarioReport, readFile: ReporterOptions['readFile']): string {
   const drawn = drawFailure(scenario, plainFormat(readFile));

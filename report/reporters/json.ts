@@ -1,10 +1,11 @@
 /**
  * The machine-readable report: one JSON object. `schemaVersion` changes when fields change or are
- * removed. Since version 2, `vacuous` lists checks with their source locations. Fields ending in `Ms` are virtual
+ * removed. Fields ending in `Ms` are virtual
  * milliseconds, except `wallTimeMs`. Durations in measures are microseconds.
  */
 
 import type { Failure } from '../../core/result/failure.ts';
+import { type RunVerdict, verdictOf } from '../../core/result/verdict.ts';
 import { type JsonFailureReport, toJsonReport } from '../failure/json.ts';
 import { failureReport } from '../failure/model/report.ts';
 import type {
@@ -20,6 +21,8 @@ export const JSON_SCHEMA_VERSION = 3;
 export interface JsonScenario
   extends Omit<ScenarioReport, 'failure' | 'unvariedRestarts' | 'syncEffects'> {
   readonly failure: JsonFailure | undefined;
+  /** Derived from `passed` and `failure`. */
+  readonly verdict?: RunVerdict;
 }
 
 interface JsonFailure extends Failure, Pick<Failure['at'], 'file' | 'line' | 'column'> {
@@ -43,10 +46,12 @@ export interface JsonReport
 /** Adds its report to the failure, and `file`, `line` and `column` where other tools expect them. */
 function toJsonScenario(scenario: ScenarioReport): JsonScenario {
   const { failure } = scenario;
-  if (!failure) return { ...scenario, failure };
+  const verdict = verdictOf(scenario);
+  if (!failure) return { ...scenario, verdict, failure };
+
   const { file, line, column } = failure.at;
   const report = toJsonReport(failureReport(failure, scenario));
-  return { ...scenario, failure: { ...failure, file, line, column, report } };
+  return { ...scenario, verdict, failure: { ...failure, file, line, column, report } };
 }
 
 export function jsonReporter(

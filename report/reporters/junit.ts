@@ -98,9 +98,9 @@ function badOutcome(scenario: ScenarioReport, format: FailureOptions): JunitOutc
   const { failure } = scenario;
   if (!failure) return { kind: 'error', message: 'interrupted', type: 'interrupted' };
   return {
-    kind: outcomeOf(scenario) === 'failed' ? 'failure' : 'error',
+    kind: outcomeOf(scenario) === 'broken' ? 'error' : 'failure',
     message: summarizeFailure(failure),
-    type: failure.kind,
+    type: failure.isUnknown ? 'unknown' : failure.kind,
     details: drawFailure(scenario, format).join('\n'),
   };
 }

@@ -4,16 +4,17 @@
  */
 
 import { isMessage } from '../../core/base/errors/message.ts';
-import { isLocated, type Note } from '../../core/result/note.ts';
-import { readNotes } from '../../core/result/stored-notes.ts';
+import type { Note } from '../../core/result/note.ts';
 import { machineTooSlow } from '../../core/rules/real-processes/machine-too-slow.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
 import {
-  formatRunFacts,
+  formatLeniency,
+  identifyingFacts,
   type NoteLine,
   outcomeBadge,
   outcomeOf,
   runNotes,
+  shownNotes,
   toNoteLine,
 } from '../outcome.ts';
 import type {
@@ -93,7 +94,7 @@ class PrettyReporter extends TextReporter {
     const { options, style, printedNotes } = this;
     // Most runs of a sweep are only counted, so they need no copy for display.
     const isOnlyCounted =
-      report.passed && !report.caveats && !options.verbose && !readNotes(report).some(isLocated);
+      report.passed && !report.caveats && !options.verbose && shownNotes(report).length === 0;
     if (this.sweep && isOnlyCounted) return this.print(this.sweepLines(report));
 
     await prepareReportWidths(report, options.readFile);
@@ -108,8 +109,8 @@ class PrettyReporter extends TextReporter {
       ? { lines: [], isBrief: false }
       : this.details(scenario);
     const stall = this.stallHeadline(scenario);
-    const shownNotes = printedNotes ?? stall;
-    const notes = this.notes(scenario).filter((note) => !shownNotes.includes(note));
+    const earlierNotes = printedNotes ?? stall;
+    const notes = this.notes(scenario).filter((note) => !earlierNotes.includes(note));
     lines.unshift(...stall);
 
     if (printedNotes) lines.push(...this.failureEnd(scenario), '', ...notes);
@@ -142,7 +143,7 @@ class PrettyReporter extends TextReporter {
   private stallHeadline(scenario: ScenarioReport): string[] {
     const isDoubt = ({ code, message }: Note) =>
       code === machineTooSlow.code && isMessage(message) && message.code === code;
-    const note = scenario.failure && readNotes(scenario).filter(isLocated).find(isDoubt);
+    const note = scenario.failure && shownNotes(scenario).find(isDoubt);
     return note ? [this.formatNoteLine(toNoteLine(note))] : [];
   }
 
@@ -231,8 +232,9 @@ class PrettyReporter extends TextReporter {
   /** Formats the verdict line, such as `PASS name  3.2 s of virtual time in 0.21 s  seed 1  trace 7f3a…`. */
   private verdict(scenario: ScenarioReport): string {
     const { style } = this;
-    const facts = style.dim(scenario.skipped ?? formatRunFacts(scenario).join('   '));
-    return `${outcomeBadge(outcomeOf(scenario), style)} ${style.bold(scenario.name)}   ${facts}`;
+    const facts = style.dim(scenario.skipped ?? identifyingFacts(scenario).join('   '));
+    const badge = outcomeBadge(outcomeOf(scenario), style, formatLeniency([scenario]));
+    return `${badge} ${style.bold(scenario.name)}   ${facts}`;
   }
 }
 

@@ -1,14 +1,21 @@
 /** Reports a sweep of one scenario: the first failure in full, and later failures on one line each. */
 
 import { english } from '../../core/base/errors/message.ts';
-import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
-import { IDLE, isLocated } from '../../core/result/note.ts';
-import { readNotes } from '../../core/result/stored-notes.ts';
+import { compact, groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { IDLE } from '../../core/result/note.ts';
+import { isAboutAllRuns } from '../../core/rules/catalogue.ts';
 import { noteKey } from '../../core/rules/judge.ts';
-import { isAboutAllRuns } from '../../core/rules/levels.ts';
 import { describeSeed } from '../../core/scenario/uptime.ts';
 import { describeCapped } from '../failure/capped.ts';
-import { formatCaveat, outcomeBadge, placedText, toNoteLine } from '../outcome.ts';
+import {
+  formatCaveat,
+  formatLeniency,
+  outcomeBadge,
+  outcomeOf,
+  placedText,
+  shownNotes,
+  toNoteLine,
+} from '../outcome.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
 import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
@@ -20,7 +27,7 @@ import { humanDuration, pluralize } from '../text/units.ts';
 const MAX_LISTED_SEEDS = 12;
 
 function describeSweepFailure(kind: string, seedCount: string): string {
-  if (kind === 'strict') return `has a check that is vacuous with all ${seedCount}`;
+  if (kind === 'strict') return `has a note that stands with all ${seedCount}`;
   return kind === 'sometimes'
     ? `never satisfies a \`sometimes\` check in ${seedCount}`
     : `exceeds a limit across ${seedCount}`;
@@ -52,7 +59,9 @@ export class SweepSummary {
 
     const interruptedCount = reports.filter((report) => report.interrupted).length;
     const withoutFailure = interruptedCount > 0 ? 'interrupted' : 'passed';
-    const badge = outcomeBadge(failing.length > 0 ? 'failed' : withoutFailure, style);
+    const withFailure = failing.every(isUnknown) ? 'unknown' : 'failed';
+    const status = failing.length > 0 ? withFailure : withoutFailure;
+    const badge = outcomeBadge(status, style, formatLeniency(reports));
 
     const finishedCount = reports.length - interruptedCount;
     let outcome = this.describeOutcome(pluralize(finishedCount, 'seed'));
@@ -77,11 +86,19 @@ export class SweepSummary {
   private describeOutcome(seedCount: string): string {
     // This failure is reported with the last seed, but concerns all seeds.
     const failedSweep = this.failing.find(({ failureOfSeeds }) => failureOfSeeds !== undefined);
-    const failedRuns = this.failing.filter((report) => report !== failedSweep);
+    const ofRuns = this.failing.filter((report) => report !== failedSweep);
+    const describe = (verb: string, runs: readonly ScenarioReport[]) =>
+      runs.length > 0 && `${verb} with ${runs.length} of ${seedCount}: ${listSeeds(runs)}`;
 
-    if (failedRuns.length > 0)
-      return `fails with ${failedRuns.length} of ${seedCount}: ${listSeeds(failedRuns)}`;
-    if (failedSweep) return describeSweepFailure(failedSweep.failure!.kind, seedCount);
+    const phrases = compact([
+      describe(
+        'fails',
+        ofRuns.filter((report) => !isUnknown(report)),
+      ),
+      describe('is unknown', ofRuns.filter(isUnknown)),
+      failedSweep && describeSweepFailure(failedSweep.failure!.kind, seedCount),
+    ]);
+    if (phrases.length > 0) return phrases.join('; ');
     return `passes with ${seedCount}`;
   }
 
@@ -89,9 +106,7 @@ export class SweepSummary {
   private locatedNoteLines(style: Style): string[] {
     const { reports } = this;
     const occurrences = reports.flatMap((report) =>
-      readNotes(report)
-        .filter(isLocated)
-        .map((note) => ({ report, note })),
+      shownNotes(report).map((note) => ({ report, note })),
     );
     const byCheck = groupBy(occurrences, ({ note }) => noteKey(note));
 
@@ -141,6 +156,10 @@ export class SweepSummary {
   }
 }
 
+function isUnknown(report: ScenarioReport): boolean {
+  return outcomeOf(report) === 'unknown';
+}
+
 function listSeeds(reports: readonly ScenarioReport[]): string {
   const seeds = reports.map(({ seed }) => seed);
   const more =
@@ -154,7 +173,7 @@ export function formatSeedFailure(report: ScenarioReport, style: Style): string[
   const { file, line } = failure.at;
   const [headline = ''] = failure.message.split('\n');
   return [
-    `   ${style.red('✗')} ${describeSeed(report)}   ${headline}   ${style.dim(`${file}:${line}`)}`,
+    `   ${failure.isUnknown ? style.yellow('?') : style.red('✗')} ${describeSeed(report)}   ${headline}   ${style.dim(`${file}:${line}`)}`,
     `     ${style.dim(failure.replay ?? '')}`.trimEnd(),
   ];
 }

@@ -3,6 +3,7 @@
 import { groupBy } from '../../core/base/util/lists.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { verdictOf } from '../../core/result/verdict.ts';
 import { sectionsOf } from '../diagnosis/failure-fields.ts';
 import { eventKey } from '../failure/model/wording.ts';
 import { formatRunFacts, placedText, runNotes, testCaseName, toTestCases } from '../outcome.ts';
@@ -120,6 +121,7 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
   return {
     message,
     severity: failure.exit > 1 ? 'error' : 'fail',
+    verdict: verdictOf(scenario),
     kind,
     at: `${at.file}:${at.line}:${at.column}`,
     step,

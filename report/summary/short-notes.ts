@@ -3,10 +3,17 @@
 import { english, isMessage } from '../../core/base/errors/message.ts';
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import { IGNORED_BY_SOME, mapCaveatHosts } from '../../core/result/caveats.ts';
-import { isLocated, type LocatedNote, type Note } from '../../core/result/note.ts';
+import type { LocatedNote, Note } from '../../core/result/note.ts';
 import type { CaveatResult } from '../../core/result/result.ts';
-import { readNotes, withNotes } from '../../core/result/stored-notes.ts';
-import { formatCaveat, MAX_LISTED, type NoteLine, runNotes, toNoteLine } from '../outcome.ts';
+import { withNotes } from '../../core/result/stored-notes.ts';
+import {
+  formatCaveat,
+  MAX_LISTED,
+  type NoteLine,
+  runNotes,
+  shownNotes,
+  toNoteLine,
+} from '../outcome.ts';
 import type { RunInfo, ScenarioReport } from '../reporter.ts';
 import { isStopOrder } from './assumptions.ts';
 import { formatHosts } from './roles.ts';
@@ -18,7 +25,7 @@ export function shortNotes(
   isNoted: RunInfo['isNotedFor'] = () => false,
 ): NoteLine[] {
   const { caveats = [] } = scenario;
-  const locatedNotes = readNotes(scenario).filter(isLocated);
+  const locatedNotes = shownNotes(scenario);
   const newCaveats = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
   return [
     ...groupBy(locatedNotes, kindOfNote).map(sharedLine),
@@ -26,12 +33,12 @@ export function shortNotes(
       text: textOfCaveats(group),
       at: undefined,
     })),
-    ...runNotes({ ...withNotes(scenario, []), caveats: [], assumptions: [] }, false),
+    ...runNotes({ ...withNotes(scenario, []), waived: [], caveats: [], assumptions: [] }, false),
   ];
 }
 
-function kindOfNote({ code, message, hint = '' }: Note): string {
-  return `${code} ${english(message)} ${english(hint)}`;
+function kindOfNote({ code, message, hint = '', waiver }: Note): string {
+  return `${code} ${english(message)} ${waiver?.because ?? english(hint)}`;
 }
 
 function sharedLine([first, ...others]: readonly LocatedNote[]): NoteLine {

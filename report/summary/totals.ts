@@ -1,7 +1,7 @@
 /** The last lines of a text report: number of passed and failed scenarios, and the duration. */
 
 import { uniqueBy } from '../../core/base/util/lists.ts';
-import { isRealRun } from '../outcome.ts';
+import { formatLeniency, isRealRun, outcomeOf } from '../outcome.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';
@@ -40,19 +40,24 @@ export function countSteps(runs: readonly ScenarioReport[]): { total: number; sk
   return counts;
 }
 
-/** Lists the scenarios that failed, each once, if there were several scenarios. */
+/** Lists the scenarios that did not pass, each once, if there were several scenarios. */
 function formatFailures({ scenarios }: RunSummary, style: Style): string[] {
   const keyOf = ({ file, name }: ScenarioReport) => `${file} ${name}`;
-  const failed = uniqueBy(
-    scenarios.filter(({ failure }) => failure),
-    keyOf,
-  );
-  if (failed.length === 0 || uniqueBy(scenarios, keyOf).length < 2) return [];
-  const lines = failed.map(({ name, file, failure }) => {
-    const place = failure!.at.file === file ? `${file}:${failure!.at.line}` : file;
-    return `   ${style.red('✗')} ${name}   ${style.dim(place)}`;
-  });
-  return ['', ' Failed:', ...lines];
+  if (uniqueBy(scenarios, keyOf).length < 2) return [];
+
+  const list = (heading: string, mark: string, runs: readonly ScenarioReport[]) => {
+    const lines = uniqueBy(runs, keyOf).map(({ name, file, failure }) => {
+      const place = failure!.at.file === file ? `${file}:${failure!.at.line}` : file;
+      return `   ${mark} ${name}   ${style.dim(place)}`;
+    });
+    return lines.length > 0 ? ['', heading, ...lines] : [];
+  };
+  const failed = scenarios.filter(({ failure }) => failure && !failure.isUnknown);
+  const unknown = scenarios.filter(({ failure }) => failure?.isUnknown);
+  return [
+    ...list(' Failed:', style.red('✗'), failed),
+    ...list(' Unknown:', style.yellow('?'), unknown),
+  ];
 }
 
 /** Formats counts such as `2 failed`, `5 passed` and `1 not run`. Zero counts are omitted. */
@@ -61,16 +66,18 @@ export function formatOutcomeCounts(summary: RunSummary, style: Style): string[]
   const skipped = scenarios.filter((scenario) => scenario.skipped !== undefined).length;
   const passed = scenarios.filter((scenario) => scenario.passed).length - skipped;
   const stopped = scenarios.filter((scenario) => scenario.interrupted).length;
-  const failed = scenarios.length - passed - skipped - stopped;
+  const unknown = scenarios.filter((scenario) => outcomeOf(scenario) === 'unknown').length;
+  const failed = scenarios.length - passed - skipped - stopped - unknown;
 
   const counts: string[] = [];
   if (failed > 0) counts.push(style.red(`${failed} failed`));
+  if (unknown > 0) counts.push(style.yellow(`${unknown} unknown`));
   if (passed > 0) counts.push(style.green(`${passed} passed`));
   if (skipped > 0) counts.push(`${skipped} skipped`);
   if (stopped > 0) counts.push(style.yellow(`${stopped} interrupted`));
   if (notRun.length > 0) counts.push(style.yellow(`${notRun.length} not run`));
   if (problems.length > 0) counts.push(style.red(pluralize(problems.length, 'error')));
-  return counts;
+  return [...counts, ...formatLeniency(scenarios)];
 }
 
 export function formatValidationSummary(

@@ -12,9 +12,8 @@ const WATCHES: Record<CheckWatch['watch'], string> = {
 
 const OUTCOMES: Record<CheckWatch['outcome'], string> = {
   'own-duration': 'its step or group says how long it must hold',
-  excused: '`without` turns its watch off',
   'before-first-action': 'it comes before the first fault or command',
-  level: 'it needs no long watch, and the short watch is only for level 4 without `fails`',
+  'expects-failure': 'it has reacted to the fault, and a scenario with `fails` has no short watch',
   lasted: 'it lasted',
   transient: 'its transient state ended normally',
   changed: 'the timeline changed it',

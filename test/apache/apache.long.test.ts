@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
-import { playAll } from '../../features/test-api/index.ts';
+import { playAll } from '../support/play.ts';
 import { includedFiles, sampled, scenarioEntry } from '../support/sampled.ts';
 
 const loaded = await loadScenarios(['test/apache']);
@@ -18,6 +18,6 @@ const onePerFile = uniqueBy(scenarios, ({ file }) => file);
 
 for (const { file } of sampled(onePerFile, scenarioEntry, includedFiles(loaded))) {
   test(file, async () => {
-    for (const run of await playAll(file, { strictLevel: 2 })) run.expectPassed();
+    for (const run of await playAll(file, { strict: true })) run.expectPassed();
   });
 }

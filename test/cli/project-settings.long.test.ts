@@ -5,7 +5,7 @@ import { quorate, start } from '../support/cli.ts';
 import { waitForStdout } from '../support/serve.ts';
 import { tempProject } from '../support/temp-project.ts';
 
-const CONFIG = 'strictLevel: 1\nuptime: 7s\nsoftware: zookeeper=3.10.0\n';
+const CONFIG = 'uptime: 7s\nsoftware: zookeeper=3.10.0\n';
 /** The admin server is off by default since ZooKeeper 3.10. */
 const ASK_ADMIN = 'curl m1:8080/commands/ruok';
 
@@ -17,7 +17,7 @@ test('`run` repeats the trace of a session that `shell` has saved', async () => 
   expect((await run('run s.yaml')).stdout).toMatch(new RegExp(`PASS .* trace ${hash}`));
 });
 
-test('`serve` runs the configured release, and says that it is not strict', async () => {
+test('`serve` runs the configured release', async () => {
   const { root } = tempProject({
     'quorate.config.yaml': CONFIG,
     's.yaml': `cluster: quorate/zookeeper\ntimeline: [{ host: m1, run: ${ASK_ADMIN}, exit: 7 }]\n`,
@@ -25,5 +25,4 @@ test('`serve` runs the configured release, and says that it is not strict', asyn
   const started = start(['serve', 's.yaml', '--timeline', 's.yaml', '--json'], {}, root);
   onTestFinished(() => void started.child.kill());
   expect(await waitForStdout(started, /"passed":\w+/)).toContain('"passed":true');
-  await started.heard('strict level does not apply');
 });

@@ -17,7 +17,7 @@ test('the plugin in the README passes, and so does its first scenario without `c
       writeFileSync(join(folder, block.name), block.text.replace(/^ {2}conf: .*\n/m, ''));
   }
   const { code, stdout } = await quorate(
-    ['run', 'hdfs.yaml', 'beacon.yaml', '--strict-level=2'],
+    ['run', 'hdfs.yaml', 'beacon.yaml', '--strict'],
     {},
     folder,
   );

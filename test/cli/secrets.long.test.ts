@@ -10,11 +10,11 @@ import { parse, stringify } from 'yaml';
 import { loadProject } from '../../features/import/load-project.ts';
 import { outcomeOf } from '../../features/real/compare/outcome.ts';
 import { saveOutcome } from '../../features/real/compare/saved.ts';
-import { play } from '../../features/test-api/index.ts';
 import { RENDERERS } from '../../report/document/renderers.ts';
 import { REPORTER_NAMES } from '../../report/reporters/registry.ts';
 import { project, zooCfg } from '../features/assess/project.ts';
 import { quorate, start } from '../support/cli.ts';
+import { play } from '../support/play.ts';
 import {
   MARK,
   ORDINARY_NAMES,

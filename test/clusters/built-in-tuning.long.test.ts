@@ -7,7 +7,7 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { CLUSTER_NAMES } from '../../core/scenario/named-clusters.ts';
-import { play } from '../../features/test-api/index.ts';
+import { play } from '../support/play.ts';
 
 interface System {
   readonly role: string;

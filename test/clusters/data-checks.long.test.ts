@@ -1,7 +1,7 @@
 /** The checks `hdfs` and `row` hold for what is there, and for nothing else. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
+import { play } from '../support/play.ts';
 
 const path = { hdfs: '/a/f' };
 const row = { row: 'x y', table: 't' };

@@ -6,10 +6,10 @@
 import { afterAll, expect, test } from 'vitest';
 import { makeRegistry } from '../../core/plugin/loading/registry.ts';
 import type { Failure } from '../../core/result/failure.ts';
-import { isAboutAllRuns, LATEST_STRICT_LEVEL } from '../../core/rules/levels.ts';
+import { isAboutAllRuns } from '../../core/rules/catalogue.ts';
 import { adaptScenario } from '../../core/runner/replay/adapt-scenario.ts';
 import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
-import { applyStrict } from '../../core/runner/verdict/verdict.ts';
+import { applyNotes } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { holdToSaved } from '../real/saved.ts';
 import { Comparison, type Mode } from '../support/compare.ts';
@@ -42,9 +42,8 @@ export function playScenarios(
       );
       // One cell, or another seed, cannot show that a check is empty.
       const isAlone = seed === scenario.seed && Object.keys(scenario.cell).length === 0;
-      const strict = applyStrict(
+      const strict = applyNotes(
         verified,
-        LATEST_STRICT_LEVEL,
         ({ code }) => isAlone || !isAboutAllRuns(code),
       );
       expect(told(strict.failure)).toBe('passed');

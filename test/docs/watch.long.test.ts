@@ -18,7 +18,7 @@ test.each([first!, ...timelines.map((timeline) => header + timeline)])(
   async (text) => {
     writeFileSync(join(folder, 's.yaml'), text);
     const { code, stdout } = await quorate(
-      ['run', 's.yaml', '-v', '--strict-level', '5', '--executor', 'inline'],
+      ['run', 's.yaml', '-v', '--strict', '--executor', 'inline'],
       {},
       folder,
     );

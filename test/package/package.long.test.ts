@@ -227,7 +227,7 @@ test('the client examples compile with `--strict` and pass in a user project', {
   ];
   const files = ['tickets.ts', 'shards.ts', 'more.ts'];
   expect(await type(folder, process.execPath, TSC, ...flags, ...files)).toBe('');
-  const told = await type(folder, 'npx', 'quorate', 'run', '.', '--strict-level=2', ...INLINE);
+  const told = await type(folder, 'npx', 'quorate', 'run', '.', '--strict', ...INLINE);
   expect(told).toContain(' scenarios  3 passed');
   rmSync(join(project, 'own'), { recursive: true });
 });

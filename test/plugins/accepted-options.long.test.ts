@@ -1,7 +1,7 @@
 /** An option that a command accepts has its effect, or the run notes it by name. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
+import { play } from '../support/play.ts';
 
 const FILES =
   'cd /tmp; mkdir d; echo new > d/f; chmod 770 d; chmod 664 d/f; chown -R hdfs:hadoop d';

@@ -1,9 +1,9 @@
 /** Everything that the real tools and web servers have is modelled, or is declared absent and refused. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
 import { refusedRoute } from '../../plugins/hadoop-common/http/absent-routes.ts';
 import { ABSENT } from '../../tools/docs/fidelity-pages.ts';
+import { play } from '../support/play.ts';
 import { REAL_COMMANDS, REAL_KADMIN } from './real-commands.ts';
 import { REAL_ROUTES } from './real-routes.ts';
 

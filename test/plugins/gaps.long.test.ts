@@ -1,8 +1,8 @@
 /** What is not modelled never answers as the real software would: with "not found", or with "OK". */
 
 import { expect, test } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
 import { ABSENT } from '../../tools/docs/fidelity-pages.ts';
+import { play } from '../support/play.ts';
 import { REAL_SCRIPTS } from './real-scripts.ts';
 
 const INLINE = { executor: 'inline' } as const;

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
-import { play } from '../../features/test-api/index.ts';
 import { builtInRegistry } from '../support/built-in.ts';
+import { play } from '../support/play.ts';
 
 interface Twin {
   readonly cause: string;

@@ -1,7 +1,7 @@
 /** Forms of the cluster's tools that runbooks use, on one host in one run. */
 
 import { beforeAll, expect, test } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
+import { play } from '../support/play.ts';
 
 const EXAMPLES = '$HADOOP_HOME/share/hadoop/mapreduce/hadoop-mapreduce-examples-*.jar';
 const FINISH_A_JOB = `app=$(yarn jar ${EXAMPLES} pi 1 1 2>&1 | grep -o 'application_[0-9_]*' | tail -1); sleep 30`;

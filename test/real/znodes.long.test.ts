@@ -5,8 +5,8 @@ import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { outcomeOf } from '../../features/real/compare/outcome.ts';
 import { findSavedOutcome } from '../../features/real/compare/saved.ts';
-import { play } from '../../features/test-api/index.ts';
 import { ZNODES } from '../../tools/docs/znodes.ts';
+import { play } from '../support/play.ts';
 
 interface Deletion {
   readonly path: string;

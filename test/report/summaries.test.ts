@@ -1,10 +1,10 @@
 /** What a failure says where there is room for one line. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
 import { summarizeFailure } from '../../report/outcome.ts';
 import { styleFor } from '../../report/text/style.ts';
 import { transcript } from '../../report/transcript.ts';
+import { play } from '../support/play.ts';
 
 const REPORT = 'seq 60; echo "Live datanodes (2):"; echo "Dead datanodes (1):"; seq 58';
 

@@ -1,6 +1,6 @@
 /** For tests that only ask whether and why a scenario fails. */
 
-import { play } from '../../features/test-api/index.ts';
+import { play } from './play.ts';
 
 /** The message, the finding and the hint of the scenario's failure. Undefined if it passes. */
 export async function failureText(scenario: string): Promise<string | undefined> {

@@ -1,7 +1,7 @@
 /** Makes a run fail after its last step, in order to read the conditions of that moment. */
 
 import { expect } from 'vitest';
-import { play } from '../../features/test-api/index.ts';
+import { play } from './play.ts';
 
 const LAST_STEP = { name: 'the last step', host: 'm1', run: 'false' };
 

@@ -4,15 +4,9 @@ import type { Facts } from '../../core/base/errors/message.ts';
 import { renderErrorEntry } from '../../core/base/errors/quorate-error.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import type { LocatedNote } from '../../core/result/note.ts';
-import { codeOfRule, WARNINGS_AND_NOTES } from '../../core/rules/levels.ts';
+import { RULES, WARNINGS_AND_NOTES } from '../../core/rules/catalogue.ts';
 
-export function createNote(title: string, rule: string, facts: Facts, at: Span): LocatedNote {
-  const code = codeOfRule(rule);
-  return {
-    subject: title,
-    code,
-    rule,
-    at,
-    ...renderErrorEntry(code, WARNINGS_AND_NOTES[code]!, facts),
-  };
+export function createNote(subject: string, code: string, facts: Facts, at: Span): LocatedNote {
+  const effect = RULES[code]?.effect ?? 'informs';
+  return { subject, code, effect, at, ...renderErrorEntry(code, WARNINGS_AND_NOTES[code]!, facts) };
 }

@@ -1,8 +1,7 @@
-/** Plays a scenario at each strict level, on a small cluster with a daemon that does almost nothing. */
+/** Plays a scenario strictly, on a small cluster with a daemon that does almost nothing. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import type { StrictLevel } from '../../core/rules/levels.ts';
-import { play } from '../../features/test-api/index.ts';
+import { play } from './play.ts';
 
 const HOOK = '/root/hook.sh';
 
@@ -26,17 +25,12 @@ const agent = definePlugin({
 
 const hosts = { m1: { roles: ['Agent'] }, m2: { roles: ['Agent'] }, c1: {} };
 
-export async function resultAt(strictLevel: StrictLevel, text: string, cluster: object = {}) {
-  const options = { cluster: { hosts, ...cluster }, plugins: [() => ({ ...agent })], strictLevel };
+export async function strictResult(text: string, cluster: object = {}) {
+  const options = { cluster: { hosts, ...cluster }, plugins: [() => ({ ...agent })], strict: true };
   return (await play(`${text}\n`, options)).result;
 }
 
-/** Returns, for each of the levels, what the scenario fails by, or `passed`. */
-export async function verdictsByLevel(
-  text: string,
-  cluster?: object,
-  levels: readonly StrictLevel[] = [1, 2],
-): Promise<string[]> {
-  const results = await Promise.all(levels.map((level) => resultAt(level, text, cluster)));
-  return results.map(({ failure }) => failure?.by ?? 'passed');
+/** Returns what the scenario fails by, or `passed`. */
+export async function strictVerdict(text: string, cluster?: object): Promise<string> {
+  return (await strictResult(text, cluster)).failure?.by ?? 'passed';
 }

@@ -1,7 +1,7 @@
 /** Plays a scenario that is given as data, and reduces its result to what tests of checks compare. */
 
 import type { ScenarioResult } from '../../core/result/result.ts';
-import { play } from '../../features/test-api/index.ts';
+import { play } from './play.ts';
 
 export const LINUX = { plugins: ['linux'], hosts: ['m1', 'm2', 'm3'] };
 export const ENSEMBLE = { plugins: ['zookeeper'], hosts: ['m1', 'm2', 'm3'] };

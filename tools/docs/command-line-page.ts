@@ -80,7 +80,7 @@ const TOGETHER = `## Flags of \`run\`
 | \`--timeout\`, \`--max-time\` | Apply to each run. Exit status 3 |
 | \`--trace\` | Cannot be combined with \`-j\`. With several seeds, the file name needs \`{seed}\` |
 | \`--verify-determinism\` | Checks each seed. Cannot be combined with \`--executor\` |
-| \`--last-failed\` | Uses the seeds that failed, unless you set \`--seed\` or \`--seeds\`. Each run reuses its \`--uptime\`, \`--param\`, \`--software\` and \`--max-time\` unless you override them, and all runs use the highest strict level that any of them had. You must pass secret parameters and \`--executor real\` again. Failures are stored in \`node_modules/.cache/quorate\`, or in \`.quorate\` if there is no \`node_modules\` |
+| \`--last-failed\` | Uses the seeds that failed, unless you set \`--seed\` or \`--seeds\`. Each run reuses its \`--uptime\`, \`--param\`, \`--software\` and \`--max-time\` unless you override them, and all runs are strict if any of them was. You must pass secret parameters and \`--executor real\` again. Failures are stored in \`node_modules/.cache/quorate\`, or in \`.quorate\` if there is no \`node_modules\` |
 | \`--watch\` | After an edit, reruns only the affected scenario files. A code change affects every scenario that uses one of your plugins or programs. The process and its threads stay between edits, which makes a rerun [much faster](../evidence/performance.md#everyday-runs), with the same results. A change to code or settings, and the key \`r\`, start a new process. So does every rerun with a custom reporter, with settings written as code, or with a plugin that has a top-level \`await\`. Works with every flag except \`--print-config\` |
 `;
 
@@ -108,12 +108,15 @@ const SHAPES: Readonly<Record<ConfigShape, string>> = {
 };
 
 function configuration(options: readonly Option[]): string {
-  const rows = Object.entries(CONFIG_KEYS).flatMap(([key, { shape, about, option }]) => {
-    const found = options.find((candidate) => candidate.attributeName() === option);
-    return [[`\`${key}\``, SHAPES[shape], found ? flagNote(key, found) : about]];
-  });
-  const deciding = Object.entries(CONFIG_KEYS).flatMap(([key, { decides }]) =>
-    decides && key !== 'strict' ? key : [],
+  const rows = Object.entries(CONFIG_KEYS).flatMap(
+    ([key, { shape, about, option, isUnlisted }]) => {
+      if (isUnlisted) return [];
+      const found = options.find((candidate) => candidate.attributeName() === option);
+      return [[`\`${key}\``, SHAPES[shape], found ? flagNote(key, found) : about]];
+    },
+  );
+  const deciding = Object.entries(CONFIG_KEYS).flatMap(([key, { decides, isUnlisted }]) =>
+    decides && !isUnlisted && key !== 'strict' ? key : [],
   );
   return `## Configuration
 

@@ -1,7 +1,7 @@
 /** docs/reference/errors.md: every error a user can see, from the table that raises them. */
 
 import { ERRORS, type ErrorCode, exitCodeForError } from '../../core/base/errors/table.ts';
-import { WARNINGS_AND_NOTES } from '../../core/rules/levels.ts';
+import { WARNINGS_AND_NOTES } from '../../core/rules/catalogue.ts';
 import { table } from './markdown.ts';
 
 /** Advice that tells a reader of the page nothing beyond the note itself. */

@@ -6,7 +6,6 @@
 import { schemaPages } from '../schemas/schema-pages.ts';
 import { claimsPage } from './claims-page.ts';
 import { commandLinePage } from './command-line-page.ts';
-import { compatibilityPage } from './compatibility-page.ts';
 import { errorsPage } from './errors-page.ts';
 import { explorePage } from './explore-page.ts';
 import { fidelityPages } from './fidelity-pages.ts';
@@ -40,7 +39,6 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'clusters/troubles/value-refusals.json': valueRefusalsFile,
   'docs/course/claims.md': claimsPage,
   'docs/reference/command-line.md': commandLinePage,
-  'docs/reference/compatibility.md': compatibilityPage,
   'docs/reference/errors.md': errorsPage,
   'docs/explore.md': explorePage,
   'docs/reference/historical-bugs.md': historicalBugsPage,

@@ -1,7 +1,7 @@
 /** Fills the keyword lists of docs/reference/language.md from the grammar. */
 
 import type { Type } from '../../core/plugin/values/types.ts';
-import { STRICT_RULES } from '../../core/rules/levels.ts';
+import { RULES } from '../../core/rules/catalogue.ts';
 import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../../core/scenario/grammar/index.ts';
 import { SCENARIO_KEYWORDS } from '../../core/scenario/grammar/scenario-words.ts';
@@ -76,7 +76,8 @@ const SHAPES: Readonly<Record<string, string>> = {
   workloads: 'map of [workloads](plugins.md#index)',
   programs: 'map of [programs](../node.md#the-cluster-file)',
   unwarned: 'map with `warning` and `because`, or list of these',
-  exceptions: 'map with `invariant` and `because`, or list of these',
+  waivers: 'map with `warning` and `because`, or list of these',
+  exceptions: 'map with `invariant` or `warning`, and `because`, or list of these',
   lesson: 'string, or [map](../course/lessons.md) with `text`',
   exercise: '[map](../course/exercises.md#write-an-exercise) with `task`',
   fails: 'map with `by`, `at` and `when`',
@@ -155,5 +156,5 @@ function sections(all: Readonly<Record<string, Readonly<Record<string, Type<unkn
 }
 
 function informingCodes(): string[] {
-  return Object.keys(STRICT_RULES).filter((code) => STRICT_RULES[code]!.level === 'informs');
+  return Object.keys(RULES).filter((code) => RULES[code]!.effect === 'informs');
 }

@@ -53,11 +53,8 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
     ],
   },
   notes: {
-    sources: ['core/rules/{judge,levels}.ts', 'core/runner/verdict/*.ts'],
-    tests: [
-      'test/core/runner/verdict/{strict,verdict,over-seeds-limits}.test.ts',
-      'test/core/scenario/strict-levels.test.ts',
-    ],
+    sources: ['core/rules/{judge,waiver}.ts', 'core/runner/verdict/*.ts'],
+    tests: ['test/core/runner/verdict/{strict,verdict,over-seeds-limits}.test.ts'],
   },
   rules: {
     sources: ['core/rules/!(released)/!(audit).ts', '{features,plugins}/*/rules/!(index).ts'],

@@ -11,7 +11,7 @@ import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts
 import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
 import {
   conclude,
-  preparedForLevel,
+  preparedForVerdict,
   settleNotes,
   skippedResult,
 } from '../../core/runner/verdict/verdict.ts';
@@ -97,7 +97,7 @@ class SuiteRunner {
   ): Promise<{ result: ScenarioResult; reader?: TraceReader; calls?: CallLog }> {
     if (scenario.skip !== undefined)
       return { result: skippedResult(scenario, { seed, executor: 'inline' }) };
-    const prepared = preparedForLevel(scenario, this.settings.strictLevel);
+    const prepared = preparedForVerdict(scenario, this.settings.isStrict);
     const ofSweep = isSweep(this.settings);
     return runInline(prepared, { ...this.hooksFor(scenario), ...options, seed, ofSweep });
   }
@@ -113,7 +113,7 @@ class SuiteRunner {
     };
 
     const settled = await settleNotes(result, scenario, {
-      strictLevel: settings.strictLevel,
+      isStrict: settings.isStrict,
       isSweep: isSweep(settings),
       isPartial: cut !== undefined,
       isExplained: isExplainedSeed(seed, settings.seeds),

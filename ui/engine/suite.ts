@@ -58,19 +58,19 @@ export class Suite {
   private earlierRuns(): readonly SuiteRun[] {
     const { runs, run, settings } = this;
     const earlier = runs.slice(0, runs.indexOf(run));
-    // At a strict level, the file's last run is judged on the notes of all its runs. Otherwise only `sometimes` and
+    // In strict mode, the file's last run is judged on the notes of all its runs. Otherwise only `sometimes` and
     // limits over seeds need earlier runs: the other seeds of the same scenario.
-    if (settings.strictLevel && run === runs.at(-1)) return earlier;
+    if (settings.isStrict && run === runs.at(-1)) return earlier;
     const { sometimes, seedLimits } = run.scenario;
     const endsSweep = isSweep(settings) && this.placeOf(run).isLastSeed;
     if (!endsSweep || sometimes.length + seedLimits.length === 0) return [];
     return earlier.filter(({ whole }) => whole === run.whole);
   }
 
-  /** Without a strict level, notes cannot fail a run, so each run is judged as if it were the last of its file. */
+  /** Without strict mode, notes cannot fail a run, so each run is judged as if it were the last of its file. */
   private placeOf(run: SuiteRun) {
     const place = placeOfRun(this.runs, this.runs.indexOf(run), this.settings);
-    return place.strictLevel ? place : { ...place, isLastOfFile: true };
+    return place.isStrict ? place : { ...place, isLastOfFile: true };
   }
 }
 

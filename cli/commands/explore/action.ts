@@ -10,11 +10,9 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import type { StrictLevel } from '../../../core/rules/levels.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
-import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
 import {
   type ExploreListener,
@@ -54,7 +52,6 @@ interface ExploreFlags
   readonly out?: string;
   readonly config?: string | boolean;
   readonly opening?: boolean;
-  readonly sideBySide?: boolean;
   readonly vary?: boolean;
   readonly unguided?: boolean;
   readonly verifyDeterminism?: boolean;
@@ -89,8 +86,7 @@ export async function exploreCommand(
   const isReal = hasRealProcesses(loaded);
   const folder = findingsFolder(flags);
   const report = openDocument(ignoreConfiguredReporters(command, flags));
-  const projectLevel = (await loadProjectSettings(flags.config ?? true)).settings.strictLevel;
-  const settings = resolveSettings(loaded, flags, projectLevel);
+  const settings = resolveSettings(loaded, flags);
   const { runs, seed, shard } = settings;
 
   // Real storms get their threads as the machine has room for them.
@@ -111,7 +107,7 @@ export async function exploreCommand(
     const explored = await explore(
       scenarios,
       runner,
-      { ...settings, isOver, projectLevel, hasTimeLimit: flags.for !== undefined },
+      { ...settings, isOver, hasTimeLimit: flags.for !== undefined },
       listener,
     ).finally(() => progress.end());
 
@@ -171,15 +167,11 @@ function findingsFolder({ out = 'findings' }: ExploreFlags): string {
   return path;
 }
 
-function resolveSettings(
-  loaded: LoadedFiles,
-  flags: ExploreFlags,
-  projectLevel: StrictLevel | undefined,
-): ExploreSettings {
+function resolveSettings(loaded: LoadedFiles, flags: ExploreFlags): ExploreSettings {
   const sizes = [...loaded.registries.keys()].map(inlineSize);
   const maxJobs = MAX_STORMS_IN_FLIGHT;
   const jobs = hasRealProcesses(loaded)
-    ? realJobs(flags, projectLevel)
+    ? realJobs(flags)
     : (flags.jobs ?? defaultJobs({ sizes, maxJobs }));
 
   return {

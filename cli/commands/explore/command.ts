@@ -1,5 +1,6 @@
 /** `quorate explore`: searches for failures that take several faults. */
 
+import { Option } from 'commander';
 import { readDuration, readSeed } from '../../../features/config/values.ts';
 import { allowCommandsOption } from '../../flags/allow-commands.ts';
 import {
@@ -66,10 +67,7 @@ export const addExplore: AddCommand = (program, lazy) =>
         'one per core, or fewer with limited memory; 8 for real storms that run side by side',
       ),
     )
-    .option(
-      '--side-by-side',
-      'let isolated real storms overlap, as the load allows (the default at strict level 5)',
-    )
+    .addOption(new Option('--side-by-side', 'the default').hideHelp())
     .option('-v, --verbose', 'print the steps of each storm and the full report')
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).exploreCommand));

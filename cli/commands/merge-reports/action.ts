@@ -79,11 +79,10 @@ async function judgeAndReportRuns(
     const nextFile = sweeps[index + 1]?.[0]?.file;
 
     for (const run of sweep) {
-      const { name, file, seed } = run;
+      const { name, file, seed, isStrict } = run;
       const isLastSeed = run === sweep.at(-1);
       const isLastOfFile = isLastSeed && nextFile !== file;
-      const strictLevel = run.isStrict ? (run.strictLevel ?? 1) : undefined;
-      const judged = suite.judge(run, { strictLevel, seeds, isLastSeed, isLastOfFile });
+      const judged = suite.judge(run, { isStrict, seeds, isLastSeed, isLastOfFile });
 
       await reporter.emit('onScenarioStart', { name, file, seed });
       await reporter.emit('onScenarioEnd', judged);

@@ -16,6 +16,18 @@ const FIRST_EXPLORATION_SCHEMA = 'quorate-exploration/1';
 const FIRST_RUN_SCHEMA_VERSION = 2;
 /** How the title of a finding ended, if the service did not return while a fault lasted. */
 const DURING_FAULT = / (during a fault|while a fault lasts)$/;
+/** The rules that a shard left to `merge-reports`, each with the strict level from which it counted. */
+const LEVELS_IN_MERGE: Readonly<Record<string, number>> = {
+  'check/held-before-fault': 1,
+  'check/never-triggered': 1,
+  'check/nothing-to-check': 1,
+  'check/too-soon': 1,
+  'check/held-before-fault:across-lists': 2,
+  'check/too-soon:across-lists': 2,
+  'check/fault-never-fired': 3,
+  'check/nothing-to-check:invariant': 4,
+  'check/unknown-subject': 5,
+};
 
 export function upgradeReport(report: Fields): Fields {
   if (report.schema === FIRST_EXPLORATION_SCHEMA)
@@ -30,7 +42,7 @@ export function upgradeReport(report: Fields): Fields {
   return { ...upgraded, schemaVersion: JSON_SCHEMA_VERSION };
 }
 
-function upgradeFinding({ cure, ...finding }: Fields): Fields {
+function upgradeFinding({ cure, strictLevel: _, ...finding }: Fields): Fields {
   const { cause, title } = finding;
   const isMisnamed =
     typeof cause === 'string' && !cause.includes('/') && DURING_FAULT.test(String(title));
@@ -42,7 +54,10 @@ function upgradeFinding({ cure, ...finding }: Fields): Fields {
 }
 
 /** @param keptAllNames whether isolated disks did not lose creations, renames and removals yet */
-function upgradeRun({ brokeAsTold, ...run }: Fields, keptAllNames: boolean): Fields {
+function upgradeRun(
+  { brokeAsTold, strictLevel = 1, ...run }: Fields,
+  keptAllNames: boolean,
+): Fields {
   const withLimits = (cut: Fields) => ({ ...cut, limits: ['names-survive'] });
   const withPowerCuts = (real: Fields) =>
     keptAllNames ? upgradeParts(real, { powerCuts: withLimits }) : real;
@@ -53,7 +68,7 @@ function upgradeRun({ brokeAsTold, ...run }: Fields, keptAllNames: boolean): Fie
       // The reporter derives `report` from the other fields.
       failure: (failure) => withHint(omit(failure, ['report'])),
       expectedFailure: withHint,
-      vacuous: (note) => (wasInformative(note, run) ? { ...note, isMinor: true } : note),
+      vacuous: (note) => withEffect(note, strictLevel, run),
       steps: (step) => (hasTitle(step) ? withStoredSubject(step) : step),
       capped: (time) =>
         time.what === 'session time-out' ? { ...time, what: 'session timeout' } : time,
@@ -63,9 +78,14 @@ function upgradeRun({ brokeAsTold, ...run }: Fields, keptAllNames: boolean): Fie
   );
 }
 
-/** This rule is gone, and failed only from level 2. */
-function wasInformative({ code }: Fields, { strictLevel = 1 }: Fields): boolean {
-  return code === 'check/stopped-means-paused' && strictLevel === 1;
+/** A note keeps the weight that it had when the report was written. */
+function withEffect({ rule, isMinor, ...note }: Fields, level: unknown, run: Fields): Fields {
+  if (note.code === undefined) return note;
+
+  const hasDecided = isRecord(run.failure) && run.failure.by === note.code;
+  const decidesInMerge =
+    run.isStrict && LEVELS_IN_MERGE[String(rule ?? note.code)]! <= Number(level);
+  return { ...note, effect: !isMinor && (hasDecided || decidesInMerge) ? 'doubts' : 'informs' };
 }
 
 /** `hint` was called `cure`, also among the translatable messages. */

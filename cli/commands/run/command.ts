@@ -1,7 +1,6 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
 import { Option } from 'commander';
-import { LATEST_STRICT_LEVEL } from '../../../core/rules/levels.ts';
 import {
   readDuration,
   readSeed,
@@ -126,11 +125,15 @@ export const addRun: AddCommand = (program, lazy) =>
       ),
     )
     .addOption(
-      optionWithEnv(
-        '--strict-level <n>',
-        `${LATEST_STRICT_LEVEL} turns on strict mode, which fails a scenario if a check is vacuous (passes without proving anything); a lower number keeps an older release's rules`,
-        readStrictLevel,
+      new Option(
+        '--strict',
+        'let notes decide the verdict (the default); overrides the configuration file',
       ),
+    )
+    // After `--strict`, since Commander otherwise sets a default, which would hide where the value comes from.
+    .option('--no-strict', 'only print the notes, so that a run which proves nothing can pass')
+    .addOption(
+      optionWithEnv('--strict-level <n>', 'the same as --strict', readStrictLevel).hideHelp(),
     )
     .optionsGroup('Debug a scenario:')
     .option(
@@ -172,18 +175,5 @@ export const addRun: AddCommand = (program, lazy) =>
     .addOption(keepLogsOption())
     .optionsGroup('Options:')
     .option('--print-config', 'print all settings and where they come from, then exit')
-    .addOption(
-      new Option(
-        '--strict',
-        'the oldest strict mode, unless a level is configured; see docs/reference/compatibility.md',
-      ),
-    )
-    // After `--strict`, since Commander otherwise turns strict mode on by default.
-    .addOption(
-      new Option(
-        '--no-strict',
-        'report vacuous checks without failing; overrides the configuration file',
-      ).helpGroup(STRICT_AND_LIMITS),
-    )
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).runCommand));

@@ -11,7 +11,7 @@ import {
 } from '../../../core/runner/planned-run.ts';
 import { isExplainedSeed } from '../../../core/runner/verdict/decisive-syncs.ts';
 import {
-  preparedForLevel,
+  preparedForVerdict,
   settleNotes,
   skippedResult,
 } from '../../../core/runner/verdict/verdict.ts';
@@ -75,7 +75,7 @@ export async function executeRun(
     isReplayable && !isSweep ? await withLaterOutcome(verified, request, pool, onRepeat) : verified;
   const settlingFromMs = performance.now();
   const judged = await settleNotes(explained, scenario, {
-    strictLevel: settings.strictLevel,
+    isStrict: settings.isStrict,
     isSweep,
     isPartial: cut !== undefined,
     isExplained: isExplainedSeed(seed, sweep),
@@ -130,7 +130,7 @@ function requestFor(
   const collectsWaits = isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose);
 
   return {
-    scenario: preparedForLevel(scenario, settings.strictLevel),
+    scenario: preparedForVerdict(scenario, settings.isStrict),
     options: {
       seed,
       ofSweep: sweep.length > 1,

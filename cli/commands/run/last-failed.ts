@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
-import { isAboutAllRuns } from '../../../core/rules/levels.ts';
+import { isAboutAllRuns } from '../../../core/rules/catalogue.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { findUpwards } from '../../../features/config/find.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
@@ -19,7 +19,6 @@ export interface FailedRun {
   readonly seed: number;
   /** True if the sweep failed as a whole, as with `over-seeds`. Only a passing sweep clears the entry. */
   readonly isOfSweep?: boolean;
-  /** Missing in the entries of older releases. */
   readonly options?: StoredOptions;
 }
 
@@ -31,7 +30,7 @@ export interface RepeatedRun extends PlannedRun {
 }
 
 interface RecordContext {
-  readonly settings: Pick<RunSettings, 'strictLevel' | 'verifyDeterminism'>;
+  readonly settings: Pick<RunSettings, 'isStrict' | 'verifyDeterminism'>;
   readonly typed: StoredOptions;
   readonly mask: SecretMask;
 }
@@ -64,7 +63,7 @@ export class LastFailedStore {
     context: RecordContext,
   ): void {
     const before = this.read();
-    const { strictLevel, verifyDeterminism } = context.settings;
+    const { isStrict, verifyDeterminism } = context.settings;
 
     const optionsByScenario = storedOptionsByScenario(runs, context);
     const failed = new Map(before.map((entry) => [keyOf(entry), entry]));
@@ -81,7 +80,7 @@ export class LastFailedStore {
       const isSweep = [runs[at - 1], runs[at + 1]].some(
         (planned) => planned?.scenario === run.scenario,
       );
-      const options = { ...optionsByScenario.get(run.scenario), strictLevel, verifyDeterminism };
+      const options = { ...optionsByScenario.get(run.scenario), isStrict, verifyDeterminism };
       const entry = { file: this.nameOf(file), name, seed, options };
       const earlierFailure = run.repeats ?? failed.get(keyOf(entry));
       if (earlierFailure && isLessStrict(options, earlierFailure.options)) continue;
@@ -148,6 +147,6 @@ function keyOf({ file, name, seed, options = {} }: FailedRun): string {
 
 /** A run that checks less cannot show that a failure is gone. */
 function isLessStrict(options: StoredOptions, before: StoredOptions = {}): boolean {
-  const hasLowerLevel = (options.strictLevel ?? 0) < (before.strictLevel ?? 0);
-  return hasLowerLevel || (before.verifyDeterminism === true && !options.verifyDeterminism);
+  const ignoresNotes = before.isStrict === true && !options.isStrict;
+  return ignoresNotes || (before.verifyDeterminism === true && !options.verifyDeterminism);
 }

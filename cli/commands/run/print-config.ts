@@ -21,7 +21,7 @@ export function printConfig(
 ): number {
   const output = new CommandOutput(flags.color);
   const keys = Object.entries(CONFIG_KEYS).filter(
-    ([key, { shape }]) => !isMapShape(shape) && key !== 'outOfScope',
+    ([key, { shape, isUnlisted }]) => !isMapShape(shape) && !isUnlisted && key !== 'outOfScope',
   );
   const rows = keys.map(([key, { option }]) => {
     if (option === undefined) {
@@ -31,10 +31,8 @@ export function printConfig(
     }
 
     const flag = option as keyof RunFlags;
-    // A level implies `strict`.
-    const setBy = flag === 'strict' && flags.strict === undefined ? 'strictLevel' : flag;
     const source =
-      config?.places.get(setBy) ?? describeSource(setBy, command.getOptionValueSource(setBy));
+      config?.places.get(flag) ?? describeSource(flag, command.getOptionValueSource(flag));
     return [key, formatValue(flag, flags, settings), output.style.dim(source)];
   });
   output.print([`configuration  ${config?.file ?? 'no file'}`, '', ...formatTable(rows)]);
@@ -61,9 +59,7 @@ function formatValue(flag: keyof RunFlags, flags: RunFlags, settings: RunSetting
     case 'jobs':
       return String(settings.jobs ?? 'auto');
     case 'strict':
-      return String(settings.strictLevel !== undefined);
-    case 'strictLevel':
-      return String(settings.strictLevel ?? NONE);
+      return String(settings.isStrict);
     case 'timeout':
     case 'maxTime':
       return flags[flag] === undefined ? NONE : formatDuration(flags[flag]);

@@ -8,7 +8,6 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
-import type { StrictLevel } from '../../../core/rules/levels.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { pluralize } from '../../../report/text/units.ts';
@@ -136,7 +135,7 @@ function withOptions(given: RunArguments, options: StoredOptions): RunArguments 
   const { flags } = given;
   const { uptime, param, maxTime = flags.maxTime, slack = flags.slack } = options;
   const software = { ...flags.software, ...options.software };
-  const { strictLevel: _, verifyDeterminism: __, ...identifying } = options;
+  const { isStrict: _, verifyDeterminism: __, ...identifying } = options;
   return {
     ...given,
     typed: { ...identifying, ...given.typed, param, software: options.software },
@@ -145,22 +144,17 @@ function withOptions(given: RunArguments, options: StoredOptions): RunArguments 
   };
 }
 
-/** A suite has one strict level, so all its runs get the highest with which one of them failed. */
+/** A suite has one mode, so all its runs get the checks with which one of them failed. */
 function withStrictestChecks(given: RunArguments, failed: readonly FailedRun[]): RunArguments {
   const { flags, settings, typed } = given;
-  const levels = [settings.strictLevel, ...failed.map(({ options }) => options?.strictLevel)];
-  const highest = levels
-    .filter((level): level is StrictLevel => level !== undefined)
-    .sort()
-    .at(-1);
-
-  const strictLevel = 'strictLevel' in typed ? settings.strictLevel : highest;
+  const wasStrict = failed.some(({ options }) => options?.isStrict);
+  const isStrict = typed.isStrict ?? (settings.isStrict || wasStrict);
   const isRepeatable = flags.break === undefined && !flags.pause && !flags.update && !typed.isReal;
   const verifyDeterminism =
     settings.verifyDeterminism ||
     (isRepeatable && failed.some(({ options }) => options?.verifyDeterminism));
-  const replayFlags = replayFlagsOf(flags, strictLevel);
-  return { ...given, settings: { ...settings, strictLevel, verifyDeterminism, replayFlags } };
+  const replayFlags = replayFlagsOf(flags, isStrict);
+  return { ...given, settings: { ...settings, isStrict, verifyDeterminism, replayFlags } };
 }
 
 /**

@@ -4,7 +4,6 @@ import { joinTexts, msg } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { Note } from '../../../core/result/note.ts';
 import { readNotes, withAddedNotes } from '../../../core/result/stored-notes.ts';
-import { failingLevel } from '../../../core/rules/levels.ts';
 import { machineTooSlow } from '../../../core/rules/real-processes/machine-too-slow.ts';
 import { memberExited } from '../../../features/services/rules/member-exited.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
@@ -20,10 +19,10 @@ interface Attempts {
 /** Only an attempt that is beyond doubt can replace a failure. */
 export async function withRetries(
   { execute, discard }: Attempts,
-  { stallRetries, strictLevel }: RunSettings,
+  { stallRetries, isStrict }: RunSettings,
 ): Promise<ExecutedRun> {
   const mayRepeat = ({ report }: ExecutedRun) =>
-    report.realProcesses?.isRepeatable === true && !hasOtherFinding(report, strictLevel);
+    report.realProcesses?.isRepeatable === true && !hasOtherFinding(report, isStrict);
 
   const attempts = [await execute()];
   while (attempts.length <= stallRetries && mayRepeat(attempts.at(-1)!))
@@ -44,11 +43,10 @@ export async function withRetries(
 }
 
 /** A member's exit, or a note that fails the run by itself, may show a rare defect. */
-function hasOtherFinding(report: ScenarioReport, strictLevel = 0): boolean {
-  return readNotes(report).some((note) => {
-    if (note.code === memberExited.code) return !note.isMinor;
-    return note.code !== machineTooSlow.code && failingLevel(note) <= strictLevel;
-  });
+function hasOtherFinding(report: ScenarioReport, isStrict: boolean): boolean {
+  return readNotes(report)
+    .filter(({ effect }) => effect !== 'informs')
+    .some(({ code }) => code === memberExited.code || (isStrict && code !== machineTooSlow.code));
 }
 
 function noteOnDiscarded(report: ScenarioReport, number: number, count: number): Note {
@@ -63,5 +61,5 @@ function noteOnDiscarded(report: ScenarioReport, number: number, count: number):
   );
 
   const stallNote = readNotes(report).find(({ code }) => code === machineTooSlow.code)!;
-  return { ...stallNote, message, hint, isMinor: true };
+  return { ...stallNote, message, hint, effect: 'informs', mayCauseFailure: false };
 }

@@ -28,7 +28,7 @@ export interface LoadedRuns {
 
 export function decidingSettings({ flags, settings, uptime }: RunArguments): DecidingSettings {
   const { software, maxTime } = flags;
-  return { software, uptime, maxTime, seeds: settings.seeds, strictLevel: settings.strictLevel };
+  return { software, uptime, maxTime, seeds: settings.seeds, isStrict: settings.isStrict };
 }
 
 export function selectAll(

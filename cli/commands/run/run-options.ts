@@ -10,7 +10,8 @@ import type { RunSettings } from './settings.ts';
 const IDENTIFYING = ['uptime', 'param', 'software', 'maxTime', 'slack'] as const;
 
 export interface StoredOptions
-  extends Pick<RunFlags, (typeof IDENTIFYING)[number] | 'strictLevel' | 'verifyDeterminism'> {
+  extends Pick<RunFlags, (typeof IDENTIFYING)[number] | 'verifyDeterminism'> {
+  readonly isStrict?: boolean;
   readonly isReal?: boolean;
   /** The names of parameters whose values must not be stored. */
   readonly secretParams?: readonly string[];
@@ -26,7 +27,7 @@ export function typedOptions(
     ['cli', 'env'].includes(command.getOptionValueSource(flag) ?? '');
   return {
     ...Object.fromEntries(IDENTIFYING.filter(isTyped).map((flag) => [flag, flags[flag]])),
-    ...((isTyped('strict') || isTyped('strictLevel')) && { strictLevel: settings.strictLevel }),
+    ...((isTyped('strict') || isTyped('strictLevel')) && { isStrict: settings.isStrict }),
     ...(settings.verifyDeterminism && { verifyDeterminism: true }),
     ...(settings.executor === 'real' && { isReal: true }),
   };

@@ -66,7 +66,7 @@ export async function executeRuns(
     if (earlyFailure) await reporter.emit('onScenarioRepeat', earlyFailure);
 
     const executed = await task.report;
-    const rules = { strictLevel: settings.strictLevel, seeds: planned.sweep ?? settings.sweep };
+    const rules = { isStrict: settings.isStrict, seeds: planned.sweep ?? settings.sweep };
     const unjudged = updates?.take(executed.report) ?? executed.report;
     const judged = judge.judge(unjudged, placeOfRun(runs, at, rules));
     let report = judged.failure?.replay ? judged : withCommands(judged, planned, session);

@@ -2,7 +2,6 @@
 
 import type { Command } from 'commander';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import { type StrictLevel, selectedLevel } from '../../../core/rules/levels.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { settingFlags } from '../../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
@@ -26,8 +25,7 @@ export interface RunSettings {
   readonly bail: boolean;
   /** How often a run may be repeated after a stall of the machine. */
   readonly stallRetries: number;
-  /** Undefined if the run is not strict. */
-  readonly strictLevel: StrictLevel | undefined;
+  readonly isStrict: boolean;
   /** Wall-clock limit of one run. */
   readonly timeoutMs: number | undefined;
   /** The path to write the trace to. `{seed}` in it is replaced by the run's seed. */
@@ -52,9 +50,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
   const sweep = overrides('seed', 'seeds', command) ? [] : (flags.seeds ?? []);
   const isSweep = sweep.length > 0;
   const singleSeed = seed === undefined ? undefined : [seed];
-  const strictLevel = overrides('strictLevel', 'strict', command)
-    ? flags.strictLevel
-    : selectedLevel(flags);
+  const isStrict = flags.strict !== false || overrides('strictLevel', 'strict', command);
 
   return {
     seed,
@@ -66,13 +62,13 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
     bail: flags.bail ?? false,
     stallRetries: flags.retryStalled ?? 0,
-    strictLevel,
+    isStrict,
     traceFile: trace,
     keepLogs: flags.keepLogs,
     verifyDeterminism: flags.verifyDeterminism ?? false,
     update: flags.update ?? false,
     verbose: flags.verbose ?? false,
-    replayFlags: replayFlagsOf(flags, strictLevel),
+    replayFlags: replayFlagsOf(flags, isStrict),
   };
 }
 
@@ -89,11 +85,11 @@ function jobsFromFlags(flags: RunFlags): number | undefined {
   return flags.jobs ?? (isSerial ? 1 : undefined);
 }
 
-export function replayFlagsOf(flags: RunFlags, strictLevel: StrictLevel | undefined): string[] {
+export function replayFlagsOf(flags: RunFlags, isStrict: boolean): string[] {
   const { maxTime, software, slack } = flags;
   const isReal = flags.executor === 'real';
   return [
-    ...settingFlags({ maxTime, strictLevel, software }),
+    ...settingFlags({ maxTime, isStrict, software }),
     ...(flags.allowCommands ? ['--allow-commands'] : []),
     ...(isReal ? ['--executor', 'real'] : []),
     ...(isReal && slack !== undefined ? ['--slack', formatDuration(slack)] : []),
@@ -122,7 +118,7 @@ export function spareJobsFor(runs: readonly PlannedRun[], settings: RunSettings)
   const hasRealProcesses = runs.some(
     ({ scenario }) => commandPrograms(scenario.cluster).length > 0,
   );
-  if (settings.strictLevel === undefined || hasRealProcesses) return 0;
+  if (!settings.isStrict || hasRealProcesses) return 0;
 
   const sizes = runs.map(({ scenario }) => ({
     hosts: scenario.cluster.hosts.length,

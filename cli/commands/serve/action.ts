@@ -21,7 +21,7 @@ import { ServedRun } from '../../../features/serve/served-run.ts';
 import { ServingThread } from '../../../features/serve/serving-thread.ts';
 import type { UserStores } from '../../../features/serve/tls/served-tls.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
-import { formatNote, styleForStream } from '../../../report/text/style.ts';
+import { formatNote } from '../../../report/text/style.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { fileReader } from '../../output/outputs.ts';
@@ -54,25 +54,18 @@ interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserSto
   readonly executor: 'threads' | 'inline';
 }
 
-const NOT_STRICT =
-  "the project's strict level does not apply to a served timeline, so a vacuous check does not fail it";
-
 /** Returns the exit code. @throws QuorateError for invalid flags, files or ports */
 export async function serveCommand(file: string, flags: ServeFlags): Promise<number> {
   const thread = new ServingThread();
   try {
     const { timeline, start, seed, param: params = {}, record } = flags;
     const timelineFile = timeline === undefined ? undefined : { name: timeline };
-    const { software, strictLevel } = (await loadProjectSettings(flags.config ?? true)).settings;
+    const { software } = (await loadProjectSettings(flags.config ?? true)).settings;
     const options = { timeline: timelineFile, start, seed, params, software, cwd: process.cwd() };
     const loaded = await loadServedScenario({ name: file }, options);
     if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
 
     if (record !== undefined) checkOutput(record);
-    if (timeline !== undefined && strictLevel !== undefined) {
-      const style = styleForStream(flags.color, process.stderr);
-      process.stderr.write(`${formatNote(NOT_STRICT, style)}\n`);
-    }
 
     const wanted = {
       ...flags,

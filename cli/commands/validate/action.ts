@@ -3,6 +3,7 @@
 import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
 import { noteToProblem } from '../../../core/result/stored-notes.ts';
+import { findWaiver } from '../../../core/rules/waiver.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { loadCourse } from '../../../features/interactive/course/load-course.ts';
@@ -52,8 +53,8 @@ export async function validateCommand(
  */
 function notesOf(scenarios: readonly ScenarioModel[]): Problem[] {
   const problems = groupBy(scenarios, ({ file }) => file).flatMap((cells) => {
-    const cellProblems = cells.flatMap(({ notes = [], silencedNotes = [] }) =>
-      notes.map(noteToProblem).filter(({ code }) => !silencedNotes.includes(code)),
+    const cellProblems = cells.flatMap((cell) =>
+      (cell.notes ?? []).filter(({ code, at }) => !findWaiver(cell, code, at)).map(noteToProblem),
     );
     return uniqueBy(cellProblems, ({ code, at }) => JSON.stringify([code, at]));
   });

@@ -21,7 +21,7 @@ const MARKS: readonly RegExp[] = [
 ];
 
 /** The verdict line near the end of a terminal report. */
-const VERDICT = /^ (PASS|FAIL|UNKNOWN) {2}\S/m;
+const VERDICT = /^ (PASS|FAIL|UNKNOWN)(, [\w ]+?)? {2}\S/m;
 
 /** The first bytes of a regular file. Empty if it cannot be read. */
 export function readFileHead(path: string): string {

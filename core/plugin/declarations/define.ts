@@ -194,8 +194,8 @@ export interface FaultDefinition<O extends Options = Options> {
    */
   noEffect?(world: FaultWorld, options: BoundValues<O>): Text | undefined;
   /**
-   * Returns the options that have no effect together with the others, each with the reason. They get a note, which fails
-   * a strict run from level 5 on, unless it `isMinor`.
+   * Returns the options that have no effect together with the others, each with the reason. They get a note, which makes
+   * the verdict UNKNOWN unless it `isMinor`.
    */
   ignoredOptions?(
     options: BoundValues<O>,

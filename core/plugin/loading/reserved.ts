@@ -104,6 +104,7 @@ export const STEP_KEYS: readonly string[] = [
   'differs',
   'shows',
   'skip',
+  'without',
 ];
 
 /** A key of the built-in commands that not every server has, such as `mail`. An entry of `programs` may take their names. */

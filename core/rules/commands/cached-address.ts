@@ -13,8 +13,7 @@ declare module '../../base/observation.ts' {
 
 export const cachedAddress: Rule = {
   code: 'check/cached-address',
-  level: 'informs',
-  since: '0.1.5',
+  effect: 'doubts',
   message:
     "it resolved {name} only from its JVM's DNS cache, so the result may depend on the uptime",
   hint: 'Try other cache ages with `--seeds 1..10 --uptime 1m..10m`.',

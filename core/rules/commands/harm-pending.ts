@@ -16,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const harmPending: Rule = {
   code: 'check/harm-pending',
-  level: 2,
-  since: '0.1.5',
+  effect: 'doubts',
   message: 'the run ends before this job takes effect: {harm}',
   hint: 'Run the command in the foreground, or wait for its effect before the last check. If the job is no longer needed, kill it.',
   judge: {

@@ -14,8 +14,6 @@ declare module '../../base/observation.ts' {
       command: string;
       /** The faults that have the same effect. */
       instead: string;
-      /** False if the disruption is only inferred from the program's arguments, as for `ufw enable`. */
-      isCertain: boolean;
       isExpected: boolean;
       hasFallback: boolean;
     };
@@ -24,18 +22,13 @@ declare module '../../base/observation.ts' {
 
 export const harmRefused: Rule = {
   code: 'check/harm-refused',
-  level: 1,
-  since: '0.1.3',
-  cases: {
-    /** The command only might have caused a disruption. */
-    uncertain: { level: 2, since: '0.1.5' },
-  },
+  effect: 'doubts',
   message: '`{command}` is not modelled in this form, so the requested change does not happen',
   hint: 'Use {instead}.',
   judge: {
-    'disruption-refused'({ command, instead, isCertain, isExpected, hasFallback }) {
+    'disruption-refused'({ command, instead, isExpected, hasFallback }) {
       if (isExpected || hasFallback) return undefined;
-      return { case: isCertain ? undefined : 'uncertain', facts: { command, instead } };
+      return { facts: { command, instead } };
     },
   },
 };
@@ -45,7 +38,6 @@ export function examples(): Example[] {
     kind: 'disruption-refused',
     command: 'iptables',
     instead: '`fault: partition`',
-    isCertain: true,
     isExpected: false,
     hasFallback: false,
   } as const;
@@ -54,11 +46,6 @@ export function examples(): Example[] {
       shows: 'no rule was added to the firewall',
       observation: refusal,
       gives: { says: '`iptables` is not modelled in this form' },
-    },
-    {
-      shows: 'the command might have caused a disruption',
-      observation: { ...refusal, isCertain: false },
-      gives: { case: 'uncertain', says: 'Use `fault: partition`' },
     },
     {
       shows: 'the step is there to show the refusal',

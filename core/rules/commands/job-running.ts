@@ -1,6 +1,7 @@
 /**
- * A background job outlives the run, so no check sees what it does later. Most such jobs are harmless, so the note only
- * informs. From level 2 on, a replay waits for the job, and then drops this note, or replaces it (harm-pending.ts).
+ * A background job outlives the run, so no check sees what it does later. The note only informs, because a strict run
+ * settles it: a replay waits for the job, and then drops this note or replaces it (harm-pending.ts). A run that cannot
+ * be replayed gets `check/not-verified`.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -13,12 +14,11 @@ declare module '../../base/observation.ts' {
 
 export const jobRunning: Rule = {
   code: 'check/job-running',
-  level: 'informs',
-  since: '0.1.5',
+  effect: 'informs',
   message: 'it is still running on {host} when the run ends, so no check sees what it does later',
-  hint: 'Wait for it, or kill it. Strict mode tests whether it would do harm.',
+  hint: 'Wait for it, or kill it.',
   judge: {
-    'job-outlived-run': ({ host }) => ({ facts: { host }, isMinor: true }),
+    'job-outlived-run': ({ host }) => ({ facts: { host } }),
   },
 };
 
@@ -26,10 +26,8 @@ export function examples(): Example[] {
   return [
     {
       shows: 'the job is still asleep',
-      scenario: `
-        timeline: [{ host: m1, run: '(sleep 60; touch /a) &' }, { wait: 1s }]
-      `,
-      gives: { says: 'still running on m1', isMinor: true },
+      observation: { kind: 'job-outlived-run', host: 'm1' },
+      gives: { says: 'still running on m1' },
     },
     {
       shows: 'the job has ended',

@@ -4,13 +4,14 @@
  * is refused goes on, ends with status 0, and has changed nothing.
  *
  * A program that the cluster lists under `absent-programs` is no gap, and neither is an error that the step expects
- * (core/timeline/assertions/gaps.ts).
+ * (core/timeline/assertions/gaps.ts). The note only informs if the plugin that runs the script declares that its result
+ * does not matter.
  */
 
-import { msg, type Text } from '../../base/errors/message.ts';
+import { isMessage, msg, type Text } from '../../base/errors/message.ts';
 import type { Observation } from '../../base/observation.ts';
+import type { Note } from '../../result/note.ts';
 import type { Gap } from '../../simulator/host/records/gaps.ts';
-import { nameOfRule } from '../levels.ts';
 import type { Suggestion } from '../plugin-code/spelling.ts';
 import { applySuggestion } from '../plugin-code/spelling.ts';
 import type { Example, Rule } from '../rule.ts';
@@ -40,21 +41,10 @@ const SOCKET_TOOLS = ['ss', 'netstat', 'lsof', 'fuser'];
 
 export const scriptIncomplete: Rule = {
   code: 'check/script-incomplete',
-  level: 2,
-  since: '0.1.5',
-  cases: {
-    /** A real client could not be executed. */
-    'real-client': { level: 4, since: '0.1.7' },
-    /** The gap is in a step of the user's. */
-    'in-step': { level: 5, since: '0.1.9' },
-    /** It is in an operation of a workload, or in a restart by the supervisor. */
-    'in-workload': { level: 5, since: '0.1.9' },
-    /** It is in the steps that plugins add to a stage. */
-    'in-start': { level: 5, since: '0.1.9' },
-  },
+  effect: 'doubts',
   message:
     'its script needs `{name}`, which the simulated host lacks, so the real script may behave differently',
-  hint: "Provide it as a shell script on the host, or as a plugin command. If the result does not matter, turn this note off in the cluster's `without`.",
+  hint: 'Provide it as a shell script on the host, or as a plugin command. If the result does not matter, waive this note with `without`.',
   judge: {
     'program-unavailable': ({ name, notFound, ...suggestion }) => ({
       facts: { name, ...(notFound !== undefined && { notFound }) },
@@ -63,10 +53,9 @@ export const scriptIncomplete: Rule = {
 
     'gap-outside-step'({ name, notFound, isInStartStage }) {
       // An operation that could not run has an unknown outcome, and an unknown `delete` can explain any lost write.
-      if (!isInStartStage) return { case: 'in-workload', facts: { name, notFound } };
+      if (!isInStartStage) return { facts: { name, notFound } };
 
       return {
-        case: 'in-start',
         message: msg`[gap-in-start] starting the cluster needs \`${name}\`, which the simulated host lacks, so the real daemons may start differently`,
         hint: msg`[gap-in-start-hint] Look for it in the start commands and in files such as \`hadoop-env.sh\`. If your hosts lack it too, list it under \`absent-programs\`. If its result does not matter, add \`without: { warning: check/script-incomplete, because: … }\` to the cluster. Otherwise, use a copy of the file that has the result in its place.`,
       };
@@ -74,21 +63,25 @@ export const scriptIncomplete: Rule = {
 
     'command-gap'(observation) {
       const [message, hint] = describeGap(observation) ?? [];
-      return message !== undefined && { case: 'in-step', message, hint };
+      return message !== undefined && { message, hint };
     },
 
     // A step that expects a refusal would otherwise accept the failure of a client that is not installed.
     'client-cannot-run': ({ program, host, status }) => ({
-      case: 'real-client',
       message: msg`[client-cannot-run] ${program} on ${host} exited with status ${status}, which means that the shell could not find or execute a command`,
-      hint: msg`[install-client] Install it, on the machine or in the program's image, or correct the command. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
+      hint: msg`[install-client] Install it, on the machine or in the program's image, or correct the command. If the status is intended, waive this note with \`without\`.`,
     }),
   },
 };
 
-/** The notes that only a single step or the start stage gets. Tools tell them from those of a daemon's script. */
-export const IN_STEP = nameOfRule(scriptIncomplete, 'in-step');
-export const IN_START_STAGE = nameOfRule(scriptIncomplete, 'in-start');
+/** Whether the note is about a single step or the start stage, as opposed to the script of a daemon or workload. */
+export function isStepGap({ code, message }: Note): boolean {
+  return code === scriptIncomplete.code && isMessage(message) && message.code.startsWith('gap-');
+}
+
+export function isStartGap({ message }: Note): boolean {
+  return isMessage(message) && message.code === 'gap-in-start';
+}
 
 function describeGap(
   observation: Observation<'command-gap'>,
@@ -111,7 +104,7 @@ function describeGap(
     case 'simplified':
       return [
         msg`[gap-simplified] ${gap.name} is not modelled, so a real host may give another result`,
-        msg`[gap-simplified-hint] Change the command, or turn this note off in the cluster's \`without\` if the result does not matter.`,
+        msg`[gap-simplified-hint] Change the command, or waive this note with \`without\` if the result does not matter.`,
       ];
     case 'limit':
       return [
@@ -195,22 +188,22 @@ export function examples(): Example[] {
     {
       shows: 'an operation of a workload needs a missing program',
       observation: { ...outside, isInStartStage: false },
-      gives: { case: 'in-workload', says: 'needs `nproc`' },
+      gives: { says: 'needs `nproc`' },
     },
     {
       shows: 'so does `hadoop-env.sh`',
       observation: { ...outside, isInStartStage: true },
-      gives: { case: 'in-start', says: 'starting the cluster needs `nproc`' },
+      gives: { says: 'starting the cluster needs `nproc`' },
     },
     {
       shows: 'a real client is not installed',
       observation: { kind: 'client-cannot-run', program: 'psql', host: 'c1', status: 127 },
-      gives: { case: 'real-client', says: 'psql on c1 exited with status 127' },
+      gives: { says: 'psql on c1 exited with status 127' },
     },
     {
       shows: "a step's program is missing",
       observation: { ...command, gap: { kind: 'missing', name: 'psql' } },
-      gives: { case: 'in-step', says: '`psql` is missing' },
+      gives: { says: '`psql` is missing' },
     },
     {
       shows: 'it is only off the PATH',
@@ -218,37 +211,37 @@ export function examples(): Example[] {
         ...command,
         gap: { kind: 'missing', name: 'hdfs', offPath: { host: 'm2', path: '/opt/hdfs' } },
       },
-      gives: { case: 'in-step', says: 'On m2, it is installed but not on the PATH' },
+      gives: { says: 'On m2, it is installed but not on the PATH' },
     },
     {
       shows: 'an option is refused',
       observation: { ...command, gap: { kind: 'refused', name: 'sed -z' } },
-      gives: { case: 'in-step', says: 'did not do all that it says' },
+      gives: { says: 'did not do all that it says' },
     },
     {
       shows: 'a result is simplified',
       observation: { ...command, gap: { kind: 'simplified', name: 'a trap' } },
-      gives: { case: 'in-step', says: 'may give another result' },
+      gives: { says: 'may give another result' },
     },
     {
       shows: 'a limit is not enforced',
       observation: { ...command, gap: { kind: 'limit', setting: 'ulimit -n 9' } },
-      gives: { case: 'in-step', says: '`ulimit -n 9` is not enforced' },
+      gives: { says: '`ulimit -n 9` is not enforced' },
     },
     {
       shows: 'a usage error passes for the expected failure',
       observation: { ...command, gap: { kind: 'usage', tool: 'hdfs' } },
-      gives: { case: 'in-step', says: 'hdfs failed because it rejected' },
+      gives: { says: 'hdfs failed because it rejected' },
     },
     {
       shows: 'a real port is out of reach',
       observation: { ...command, gap: { kind: 'port', host: 'm2', port: 6379 } },
-      gives: { case: 'in-step', says: 'real process at m2:6379' },
+      gives: { says: 'real process at m2:6379' },
     },
     {
       shows: 'a real client cannot read a simulated file',
       observation: { ...command, gap: { kind: 'redirect', argv: ['redis'] } },
-      gives: { case: 'in-step', says: 'redis did not run' },
+      gives: { says: 'redis did not run' },
     },
     {
       shows: 'a simulated command would fail alike on a real host',
@@ -258,7 +251,7 @@ export function examples(): Example[] {
     {
       shows: '`ps` cannot know what else runs',
       observation: { ...command, commandLine: 'ps ax | grep nginx', gap: unseen },
-      gives: { case: 'in-step', says: '`ps` does not see the real processes on m1' },
+      gives: { says: '`ps` does not see the real processes on m1' },
     },
     {
       shows: 'it knows the roles',
@@ -273,7 +266,7 @@ export function examples(): Example[] {
     {
       shows: "`ss` does not list that one's sockets",
       observation: { ...command, gap: { ...unseen, tool: 'ss', wanted: 'redis' } },
-      gives: { case: 'in-step', says: '`ss` does not see' },
+      gives: { says: '`ss` does not see' },
     },
     {
       shows: 'it lists those of a simulated role',

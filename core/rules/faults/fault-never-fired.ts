@@ -15,8 +15,7 @@ declare module '../../base/observation.ts' {
 
 export const faultNeverFired: Rule = {
   code: 'check/fault-never-fired',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   isAboutAllRuns: true,
   message:
     '`heal` ended the fault `{fault}` before it fired: its trigger ({trigger}) had not occurred',
@@ -24,7 +23,7 @@ export const faultNeverFired: Rule = {
   judge: {
     'trigger-ended'({ fault, trigger, hasFired, isOptional }) {
       if (isOptional) return undefined;
-      return hasFired ? 'refuted' : { facts: { fault, trigger } };
+      return hasFired ? 'withdrawn' : { facts: { fault, trigger } };
     },
   },
 };
@@ -46,7 +45,7 @@ export function examples(): Example[] {
     {
       shows: 'it has fired',
       observation: { ...fault, hasFired: true },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
     {
       shows: 'it has `if possible`',

@@ -22,12 +22,7 @@ const SHELL_SYNTAX = /[<>|;&$`*?\n]/;
 
 export const misplacedOption: Rule = {
   code: 'check/misplaced-option',
-  level: 1,
-  since: '0.1.4',
-  cases: {
-    /** It is an option of a step, and not of a client call. */
-    'in-step': { level: 5, since: '0.1.9' },
-  },
+  effect: 'doubts',
   message:
     '`{call}` of the ZooKeeper client ignored `{option}`, which must be nested under `options`',
   hint: "Move it under that operation's `options` key.",
@@ -38,7 +33,6 @@ export const misplacedOption: Rule = {
     }),
 
     'ignored-fault-option': ({ option, why, isHarmless }) => ({
-      case: 'in-step',
       message: msg`[fault-option-ignored] \`${option}\` has no effect, because ${why}`,
       hint: msg`[remove-option] Remove it, or use a separate step.`,
       isMinor: isHarmless,
@@ -51,7 +45,6 @@ export const misplacedOption: Rule = {
         commandLine.split(/\s+/).includes(gap.program) &&
         !SHELL_SYNTAX.test(commandLine.replaceAll('2>&1', ''));
       return {
-        case: 'in-step',
         message: msg`[gap-directory] ${gap.program} always starts in its own directory, so \`dir\` does not apply to it`,
         hint: msg`[gap-directory-hint] Change the directory in the program's \`command\` or \`script\`.`,
         isMinor: !isOnlyUse,
@@ -88,27 +81,27 @@ export function examples(): Example[] {
     {
       shows: 'a partition ignores `from`',
       observation: { ...from, isHarmless: false },
-      gives: { case: 'in-step', says: '`from` has no effect, because `between`' },
+      gives: { says: '`from` has no effect, because `between`' },
     },
     {
       shows: 'the fault calls it harmless',
       observation: { ...from, isHarmless: true },
-      gives: { case: 'in-step', says: 'Remove it', isMinor: true },
+      gives: { says: 'Remove it', isMinor: true },
     },
     {
       shows: 'only the program could have used `dir`',
       observation: { ...command, commandLine: 'psql  -l 2>&1' },
-      gives: { case: 'in-step', says: 'psql always starts in its own directory' },
+      gives: { says: 'psql always starts in its own directory' },
     },
     {
       shows: 'a redirection may use it',
       observation: { ...command, commandLine: 'psql -l > list' },
-      gives: { case: 'in-step', says: 'Change the directory', isMinor: true },
+      gives: { says: 'Change the directory', isMinor: true },
     },
     {
       shows: 'so may a script that calls the program',
       observation: { ...command, commandLine: './report.sh' },
-      gives: { case: 'in-step', says: 'psql', isMinor: true },
+      gives: { says: 'psql', isMinor: true },
     },
     {
       shows: 'another kind of gap',

@@ -1,11 +1,9 @@
 /**
  * A power failure with `torn` tore no write, so the run says nothing about how the software copes with half a record.
- * Whether a write can tear depends on timing and sizes, so the note only informs.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import type { FileTear, TearObstacle } from '../../simulator/host/records/torn-writes.ts';
-import { nameOfRule } from '../levels.ts';
 import type { Example, Rule } from '../rule.ts';
 import { misplacedOption } from './misplaced-option.ts';
 
@@ -27,17 +25,15 @@ export const TEAR_OBSTACLES: Readonly<Record<TearObstacle, (file: string) => Tex
 
 export const nothingTorn: Rule = {
   code: 'check/nothing-torn',
-  level: 'informs',
-  since: '0.1.9',
+  effect: 'doubts',
   isAboutAllRuns: true,
   message: '`torn` tore no write, because {why}',
   hint: 'Cut the power with `before: { call: fsync }`, after an append to a file that is not empty. The size of the record must not divide 512.',
   judge: {
     'tear-attempt'({ files, isOfRealProcess }, { notesHere }) {
       // `torn` together with `synced` has its own note.
-      if (notesHere().some(({ rule }) => rule === nameOfRule(misplacedOption, 'in-step')))
-        return undefined;
-      if (files.some(({ outcome }) => outcome === 'torn')) return 'refuted';
+      if (notesHere().some(({ code }) => code === misplacedOption.code)) return undefined;
+      if (files.some(({ outcome }) => outcome === 'torn')) return 'withdrawn';
 
       const [first] = files;
       const why = first
@@ -84,7 +80,7 @@ export function examples(): Example[] {
     {
       shows: 'one torn file is enough',
       observation: { ...attempt, files: [log('not-an-append'), log('torn')] },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
     {
       shows: 'the step already has a note on its options',

@@ -1,6 +1,7 @@
 /**
  * A sweep varies the timing of a run. But if a restarted daemon takes about as long to start with every seed, a `wait`
- * that is too short for a slow machine passes with all of them.
+ * that is too short for a slow machine passes with all of them. The claim is proved for the start times that the
+ * cluster states, so the note only informs.
  */
 
 import { formatList } from '../../plugin/values/problem.ts';
@@ -15,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const sameRestartTimes: Rule = {
   code: 'check/same-restart-times',
-  level: 'informs',
-  since: '0.1.6',
+  effect: 'informs',
   isAboutAllRuns: true,
   message:
     '{roles} took about as long to restart with every seed, so a wait that is too short may go unnoticed',

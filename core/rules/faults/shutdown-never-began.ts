@@ -14,8 +14,7 @@ declare module '../../base/observation.ts' {
 
 export const shutdownNeverBegan: Rule = {
   code: 'check/shutdown-never-began',
-  level: 1,
-  since: '0.1.4',
+  effect: 'doubts',
   message: 'the run ends before {host} goes down',
   hint: 'Use `now` as its time, or let the checks wait until the host has gone down.',
   judge: {

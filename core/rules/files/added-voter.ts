@@ -2,7 +2,7 @@
  * A host that was added to a cluster has become a voter through a plugin's default, although nobody gave it that role.
  * It was probably meant as a client, and it changes the size of the quorum that the scenario tests.
  *
- * This is a warning about the cluster. It fails a strict run only after the built-in `running` stage.
+ * This is a warning about the cluster. It makes a verdict unknown only after the built-in `running` stage.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -21,8 +21,7 @@ declare module '../../base/observation.ts' {
 
 export const addedVoter: Rule = {
   code: 'cluster/added-voter',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: '`{host}` runs a voting `{role}`, because no host in this cluster has `roles`',
   hint: 'To make it a client, extend a built-in cluster (`quorate/zookeeper`), assign roles (`roles: [{role}]` on each server), or import your files (`conf: ./etc`).',
   judge: {

@@ -24,8 +24,7 @@ declare module '../../base/observation.ts' {
 
 export const cannotMatch: Rule = {
   code: 'check/cannot-match',
-  level: 1,
-  since: '0.1.0',
+  effect: 'doubts',
   message: '`{field}: {value}` can never match',
   hint: 'Use a value that this field can have.',
   judge: {

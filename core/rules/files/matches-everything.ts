@@ -10,8 +10,7 @@ declare module '../../base/observation.ts' {
 
 export const matchesEverything: Rule = {
   code: 'check/matches-everything',
-  level: 1,
-  since: '0.1.0',
+  effect: 'doubts',
   message: 'this matcher accepts everything',
   hint: 'Specify the expected value, or omit the matcher.',
   judge: {

@@ -15,8 +15,7 @@ declare module '../../base/observation.ts' {
 
 export const missingDollar: Rule = {
   code: 'check/missing-dollar',
-  level: 1,
-  since: '0.1.4',
+  effect: 'doubts',
   message: '`{written}` has no `$`, so it is treated as literal text',
   hint: 'Write `{meant}` for the value.',
   judge: {

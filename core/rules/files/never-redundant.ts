@@ -16,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const neverRedundant: Rule = {
   code: 'check/never-redundant',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message:
     'the check can never pass, because `{role}` is running and its plugin `{plugin}` does not declare `redundancy`',
   hint: 'Declare `redundancy` in the plugin, or use `cluster: whole` and your own checks.',

@@ -23,8 +23,7 @@ declare module '../../base/observation.ts' {
 
 export const noDaemon: Rule = {
   code: 'cluster/no-daemon',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: 'no host runs a daemon of the plugin `{plugin}`, so that system is not started',
   hint: 'Use a built-in cluster (`quorate/{plugin}`), assign roles (`roles: [{role}, …]`), or import your files (`conf: ./etc`).',
   judge: {

@@ -23,8 +23,7 @@ declare module '../../base/observation.ts' {
 
 export const singleBraces: Rule = {
   code: 'check/single-braces',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: '`{written}` is not a placeholder, and the scenario sets no such variable or property',
   hint: 'Write `{meant}` for the value.',
   judge: {

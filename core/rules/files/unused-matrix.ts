@@ -15,8 +15,7 @@ declare module '../../base/observation.ts' {
 
 export const unusedMatrix: Rule = {
   code: 'check/unused-matrix',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: '`matrix.{name}` is never used, so all its values run the same test',
   hint: 'Write `{meant}` where the value is needed, or remove it from the matrix.',
   judge: {

@@ -13,8 +13,7 @@ declare module '../../base/observation.ts' {
 
 export const unusedParam: Rule = {
   code: 'check/unused-param',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: 'the parameter `{name}` is never used, so its value has no effect',
   hint: 'Write `{meant}` where the value is needed, or remove the parameter.',
   judge: {

@@ -9,10 +9,9 @@ import { findingOfKind } from './audited.ts';
 
 export const deadServerAnswered: Rule = {
   code: 'check/dead-server-answered',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   message: 'a request to {server} succeeded at {time}, while that server was dead or paused',
-  hint: "Make each operation ask only the server that it is given, or the final reads may miss a replica. If the client is meant to fail over, put `check/dead-server-answered` under the cluster's `without`.",
+  hint: 'Make each operation ask only the server that it is given, or the final reads may miss a replica. If the client is meant to fail over, waive this note with `without`.',
   judge: {
     'history-audited': (audited) => findingOfKind('dead-server-answered', audited),
   },

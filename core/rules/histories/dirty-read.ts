@@ -15,8 +15,7 @@ declare module '../../base/observation.ts' {
 
 export const dirtyRead: Rule = {
   code: 'check/dirty-read',
-  level: 5,
-  since: '0.1.9',
+  effect: 'refutes',
   message: 'clients read unacknowledged values that were later {values}',
   hint: "Make reads return only committed data. If the service may show writes that it later rolls back, add `dirty-reads` to the workload's `allow`.",
   judge: {

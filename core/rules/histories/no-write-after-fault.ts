@@ -9,11 +9,10 @@ import { findingOfKind, hasOnlyReads } from './audited.ts';
 
 export const noWriteAfterFault: Rule = {
   code: 'check/no-write-after-fault',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   message:
     'no write was acknowledged after the last fault or heal at {time} ({attempts} tried), so the history does not show a recovery',
-  hint: "Give the last step `as: back`, and add `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`. If writes are not meant to resume, put `check/no-write-after-fault` under the cluster's `without`.",
+  hint: 'Give the last step `as: back`, and add `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`. If writes are not meant to resume, waive this note with `without`.',
   judge: {
     'history-audited': (audited, context) =>
       !hasOnlyReads(audited.workload, context) && findingOfKind('no-write-after-fault', audited),

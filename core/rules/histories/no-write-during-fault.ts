@@ -1,6 +1,6 @@
 /**
  * No write was acknowledged after the last fault, and some fault was never healed. A correct service may stay down
- * then, so the note only informs. But the history does not show a failover.
+ * then, but a service that stays down loses nothing, so the history shows no failover.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';
@@ -9,11 +9,10 @@ import { findingOfKind, hasOnlyReads } from './audited.ts';
 
 export const noWriteDuringFault: Rule = {
   code: 'check/no-write-during-fault',
-  level: 'informs',
-  since: '0.1.9',
+  effect: 'doubts',
   message:
     'no write was acknowledged after {time} ({attempts} tried), and a fault was never healed, so the history does not show a failover',
-  hint: "If the service should survive that fault, give the last step `as: back`, and add `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`. Otherwise, heal the fault, or put `check/no-write-during-fault` under the cluster's `without`.",
+  hint: 'If the service should survive that fault, give the last step `as: back`, and add `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`. Otherwise, heal the fault, or waive this note with `without`.',
   judge: {
     'history-audited': (audited, context) =>
       !hasOnlyReads(audited.workload, context) && findingOfKind('no-write-during-fault', audited),

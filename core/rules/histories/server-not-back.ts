@@ -9,11 +9,10 @@ import { findingOfKind } from './audited.ts';
 
 export const serverNotBack: Rule = {
   code: 'check/server-not-back',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   message:
     '{server} answered reads before the faults and is running, but its final read ended with: {why}',
-  hint: "Read its log. If it only needs more time, wait for it before the timeline ends. If it is meant to stop serving, put `check/server-not-back` under the cluster's `without`.",
+  hint: 'Read its log. If it only needs more time, wait for it before the timeline ends. If it is meant to stop serving, waive this note with `without`.',
   judge: {
     'history-audited': (audited) => findingOfKind('server-not-back', audited),
   },

@@ -1,6 +1,6 @@
 /**
  * A running server that a fault has hit refuses its final read. It may be broken, or a follower that always refuses;
- * the reads before the faults do not say which. So the note only informs.
+ * the reads before the faults do not say which. Either way, its copy of the data went unchecked.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -8,8 +8,7 @@ import { findingOfKind } from './audited.ts';
 
 export const unexplainedRefusal: Rule = {
   code: 'check/unexplained-refusal',
-  level: 'informs',
-  since: '0.1.9',
+  effect: 'doubts',
   message:
     '{server} is running, but may not have recovered, because its final read ended with: {why}',
   hint: 'Read its log. To tell a broken server from a follower that always refuses, let the clients read from every server before the first fault, and heal all faults.',

@@ -8,8 +8,7 @@ import { factsOfFinding } from './audited.ts';
 
 export const unreadServer: Rule = {
   code: 'check/unread-server',
-  level: 4,
-  since: '0.1.8',
+  effect: 'doubts',
   message: 'the data on {server} was not verified, because its final read ended with: {why}',
   hint: "List a refusal under the read's `failed` (in a plugin, throw `RefusedError`), and an answer that means no data under `empty`. Heal partitions before the timeline ends.",
   judge: {

@@ -9,8 +9,7 @@ import { findingOfKind } from './audited.ts';
 
 export const writeWithoutServer: Rule = {
   code: 'check/write-without-server',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   message: 'a write was acknowledged at {time}, while every server was dead or paused',
   hint: 'The clients are talking to something else, or take an error for a success. Check the address in each operation, and its `ok`.',
   judge: {

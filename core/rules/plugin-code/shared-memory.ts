@@ -16,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const sharedMemory: Rule = {
   code: 'check/shared-memory',
-  level: 1,
-  since: '0.1.4',
+  effect: 'doubts',
   message: "all hosts and processes share `{name}`, so they can read each other's in-memory state",
   hint: 'Keep state in `main` or on `sys.disk`. In a test, load the plugin by path instead of passing it as an object.',
   judge: {

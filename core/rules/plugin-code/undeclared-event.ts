@@ -21,8 +21,7 @@ declare module '../../base/observation.ts' {
 
 export const undeclaredEvent: Rule = {
   code: 'check/undeclared-event',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message:
     'it emits the event `{event}`{place}, which is not declared, so no check or invariant sees it',
   hint: 'Declare it under `events`.',

@@ -23,8 +23,7 @@ declare module '../../base/observation.ts' {
 
 export const undeclaredField: Rule = {
   code: 'check/undeclared-field',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: 'it emits `{event}`{place} with the field `{field}`, which that event does not declare',
   hint: 'Declare the field in `t.event`, or remove it.',
   judge: {

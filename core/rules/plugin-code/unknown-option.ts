@@ -26,8 +26,7 @@ declare module '../../base/observation.ts' {
 
 export const unknownOption: Rule = {
   code: 'check/unknown-option',
-  level: 1,
-  since: '0.1.4',
+  effect: 'doubts',
   message: '`{call}` of the ZooKeeper client has no option `{option}`, and ignored it',
   hint: 'Remove it, or use one of these: {known}.',
   judge: {

@@ -3,8 +3,7 @@
  * lasts longer, or a deadline is missed. features/services/stalls observes each step whose margin was smaller than the
  * stall, as for a `within: 1m` that was met after 59 s.
  *
- * The note fails a run, unless the whole timeline had less than 200 ms of lag. That is the noise of any machine, and
- * the note then only informs.
+ * The note only informs if the whole timeline had less than 200 ms of lag, which is the noise of any machine.
  */
 
 import { joinTexts, msg, type Text } from '../../base/errors/message.ts';
@@ -52,8 +51,7 @@ const EFFECTS: Readonly<Record<StallEffect, Text>> = {
 
 export const machineTooSlow: Rule = {
   code: 'check/machine-too-slow',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: 'this machine stalled for at least {lag}, which may have changed the verdict',
   hint: 'Repeat the run. `--retry-stalled N` does that up to N times.',
   judge: {
@@ -69,6 +67,7 @@ export const machineTooSlow: Rule = {
         facts: { lag },
         hint: joinTexts([EFFECTS[effect], cause ?? remedy], ' '),
         isMinor: isNoise,
+        mayCauseFailure: effect === 'failure' && isRepeatable && !isNoise,
       };
     },
   },

@@ -4,23 +4,17 @@
  */
 
 import type { Example, Rule } from '../rule.ts';
-import { caseOf, isAboutTraffic } from './missed-effect.ts';
+import { isAboutTraffic } from './missed-effect.ts';
 
 export const memberTraffic: Rule = {
   code: 'check/member-traffic',
-  level: 3,
-  since: '0.1.6',
-  cases: {
-    /** The process has no such role, or the fault is a plugin's. */
-    'by-effect': { level: 4, since: '0.1.7' },
-  },
+  effect: 'doubts',
   message:
     'it does not affect traffic between real processes, so the one on {host} still reaches the others',
   hint: 'Add `network: { isolated: true }` to the cluster. If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
   judge: {
     'effect-missed': (missed) =>
       isAboutTraffic(missed) && {
-        case: caseOf(missed),
         facts: { fault: missed.fault, host: missed.host },
       },
   },
@@ -32,7 +26,6 @@ export function examples(): Example[] {
     fault: 'partition',
     host: 'm1',
     effect: 'link',
-    isKnownFromRoles: true,
   } as const;
   return [
     {
@@ -42,8 +35,8 @@ export function examples(): Example[] {
     },
     {
       shows: 'a name still resolves for a process that a step has started',
-      observation: { ...missed, effect: 'names', isKnownFromRoles: false },
-      gives: { case: 'by-effect', says: 'isolated: true' },
+      observation: { ...missed, effect: 'names' },
+      gives: { says: 'isolated: true' },
     },
     {
       shows: "a fault of the clock is another rule's",

@@ -7,7 +7,7 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import type { Example, Finding, Rule } from '../rule.ts';
-import { caseOf, isAboutTraffic } from './missed-effect.ts';
+import { isAboutTraffic } from './missed-effect.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
@@ -25,14 +25,7 @@ const ISOLATE_DISK = msg`[add-synced] Add \`disk: { isolated: true }\` to the cl
 
 export const realDisk: Rule = {
   code: 'check/real-disk',
-  level: 3,
-  since: '0.1.6',
-  cases: {
-    /** The process has no such role, or the fault is a plugin's. */
-    'by-effect': { level: 4, since: '0.1.7' },
-    /** Something other than the effect of a fault misses the process. */
-    'in-step': { level: 5, since: '0.1.9' },
-  },
+  effect: 'doubts',
   message: 'the real process on {host} {outcome}',
   hint: '{fix}',
   judge: {
@@ -50,7 +43,7 @@ export const realDisk: Rule = {
               outcome: NOT_AFFECTED,
               fix: msg`[inject-on-simulated-host] Inject the fault on a host that runs no real process.`,
             };
-      return { case: caseOf(missed), facts: { fault, host, ...advice } };
+      return { facts: { fault, host, ...advice } };
     },
 
     'command-gap': ({ gap, host }) =>
@@ -69,7 +62,7 @@ export const realDisk: Rule = {
       ),
 
     'isolated-disk-hit'({ host, hasWritten }) {
-      if (hasWritten) return 'refuted';
+      if (hasWritten) return 'withdrawn';
       return inStep(
         host,
         msg`[wrote-no-data] has written nothing to its data directory since the timeline began, so the fault tests no data`,
@@ -87,7 +80,7 @@ export const realDisk: Rule = {
 };
 
 function inStep(host: string, outcome: Text, fix: Text): Finding {
-  return { case: 'in-step', facts: { host, outcome, fix } };
+  return { facts: { host, outcome, fix } };
 }
 
 export function examples(): Example[] {
@@ -96,7 +89,6 @@ export function examples(): Example[] {
     fault: 'power-off',
     host: 'm1',
     effect: 'data-loss',
-    isKnownFromRoles: true,
   } as const;
   const command = {
     kind: 'command-gap',
@@ -113,8 +105,8 @@ export function examples(): Example[] {
     },
     {
       shows: 'the clock of a process that a step has started',
-      observation: { ...missed, effect: 'clock', isKnownFromRoles: false },
-      gives: { case: 'by-effect', says: 'Inject the fault on a host' },
+      observation: { ...missed, effect: 'clock' },
+      gives: { says: 'Inject the fault on a host' },
     },
     {
       shows: "a partition is another rule's",
@@ -124,7 +116,7 @@ export function examples(): Example[] {
     {
       shows: 'a command sets the simulated clock',
       observation: { ...command, gap: { kind: 'clock' } },
-      gives: { case: 'in-step', says: "on m1 is not affected, because it uses your machine's" },
+      gives: { says: "on m1 is not affected, because it uses your machine's" },
     },
     {
       shows: 'another kind of gap',
@@ -134,22 +126,22 @@ export function examples(): Example[] {
     {
       shows: 'a trigger at its writes',
       observation: { kind: 'trigger-at-real-write', host: 'm1' },
-      gives: { case: 'in-step', says: 'its writes are not seen' },
+      gives: { says: 'its writes are not seen' },
     },
     {
       shows: 'the service keeps its data elsewhere',
       observation: { kind: 'isolated-disk-hit', host: 'm1', hasWritten: false },
-      gives: { case: 'in-step', says: 'has written nothing' },
+      gives: { says: 'has written nothing' },
     },
     {
       shows: 'it has written to the disk',
       observation: { kind: 'isolated-disk-hit', host: 'm1', hasWritten: true },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
     {
       shows: "a client's files survive",
       observation: { kind: 'client-data-spared', host: 'c1' },
-      gives: { case: 'in-step', says: 'on c1 has used the data directory' },
+      gives: { says: 'on c1 has used the data directory' },
     },
   ];
 }

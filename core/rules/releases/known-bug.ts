@@ -1,7 +1,6 @@
 /**
  * The run has met a bug of the selected release that Quorate does not reproduce, so the real software would have failed
- * where the simulation passes. A bug that depends on a race only can fail, and does not count. Below this rule's level,
- * the run's caveat reports the bug, and there is no note.
+ * where the simulation passes. A bug that depends on a race only can fail, so it leaves the run unknown.
  */
 
 import type { Text } from '../../base/errors/message.ts';
@@ -15,12 +14,14 @@ declare module '../../base/observation.ts' {
 
 export const knownBug: Rule = {
   code: 'check/known-bug',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: '{bug}',
-  hint: "Avoid the bug, select a release that fixes it under `software`, or turn this note off in the cluster's `without`.",
+  hint: 'Avoid the bug, or select a release that fixes it under `software`.',
   judge: {
-    'bug-met': ({ description, isCertain }) => isCertain && { facts: { bug: description } },
+    'bug-met': ({ description, isCertain }) => ({
+      facts: { bug: description },
+      isRefutation: isCertain,
+    }),
   },
 };
 
@@ -30,12 +31,12 @@ export function examples(): Example[] {
     {
       shows: 'the real release would fail',
       observation: { ...bug, isCertain: true },
-      gives: { says: 'Hadoop 3.3.5 would fail here' },
+      gives: { says: 'Hadoop 3.3.5 would fail here', isRefutation: true },
     },
     {
       shows: 'it only might',
       observation: { ...bug, isCertain: false },
-      gives: 'nothing',
+      gives: { says: 'Avoid the bug' },
     },
   ];
 }

@@ -1,7 +1,6 @@
 /**
  * The run has simulated a release that was never compared with the real software. A cluster accepts that risk for one
- * release at a time, under `accepted-releases`. `without` would also accept every release that the project selects
- * later, so it has no effect here.
+ * release at a time, under `accepted-releases`.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -10,32 +9,29 @@ declare module '../../base/observation.ts' {
   interface Observations {
     /** `entry` is what `accepted-releases` would have to list. */
     'unconfirmed-releases': {
-      releases: readonly { name: string; entry: string; isAccepted: boolean }[];
+      releases: readonly { name: string; entry: string }[];
     };
   }
 }
 
 export const unconfirmedRelease: Rule = {
   code: 'check/unconfirmed-release',
-  level: 5,
-  since: '0.1.9',
-  ignoresWithout: true,
+  effect: 'doubts',
   message:
     'the simulation of {releases} was never compared with the real software, which may fail where this run passes',
   hint: 'Check the scenario with `quorate compare`. To accept the risk, add `accepted-releases: [{entries}]` to the cluster.',
   judge: {
     'unconfirmed-releases'({ releases }) {
-      const unaccepted = releases.filter(({ isAccepted }) => !isAccepted);
       const list = (field: 'name' | 'entry') =>
-        unaccepted.map((release) => release[field]).join(', ');
-      return unaccepted.length > 0 && { facts: { releases: list('name'), entries: list('entry') } };
+        releases.map((release) => release[field]).join(', ');
+      return releases.length > 0 && { facts: { releases: list('name'), entries: list('entry') } };
     },
   },
 };
 
 export function examples(): Example[] {
-  const hadoop = { name: 'Hadoop 2.9.2', entry: 'hadoop 2.9.2', isAccepted: false };
-  const hbase = { name: 'HBase 1.4.0', entry: 'hbase 1.4.0', isAccepted: false };
+  const hadoop = { name: 'Hadoop 2.9.2', entry: 'hadoop 2.9.2' };
+  const hbase = { name: 'HBase 1.4.0', entry: 'hbase 1.4.0' };
   return [
     {
       shows: 'the note names each release',
@@ -46,13 +42,13 @@ export function examples(): Example[] {
       shows: 'the hint lists what is left to accept',
       observation: {
         kind: 'unconfirmed-releases',
-        releases: [{ ...hadoop, isAccepted: true }, hbase],
+        releases: [hbase],
       },
       gives: { says: 'accepted-releases: [hbase 1.4.0]' },
     },
     {
       shows: 'all are accepted',
-      observation: { kind: 'unconfirmed-releases', releases: [{ ...hadoop, isAccepted: true }] },
+      observation: { kind: 'unconfirmed-releases', releases: [] },
       gives: 'nothing',
     },
   ];

@@ -13,12 +13,7 @@ import type { Example, Rule } from '../rule.ts';
 declare module '../../base/observation.ts' {
   interface Observations {
     /** A check has counted leaders of which none can act. */
-    'powerless-leaders': {
-      role: string;
-      hosts: readonly string[];
-      /** They reach their quorum, but its members lag behind, as JournalNodes can. */
-      isOutOfSync: boolean;
-    };
+    'powerless-leaders': { role: string; hosts: readonly string[] };
     /** `cluster: whole` or `redundant` has held while a user's program had several leaders. */
     'several-leaders': { role: string; state: string; hosts: readonly string[] };
     /** A process printed the `line` of an exclusive state again, after another had, and without having left that state. */
@@ -28,35 +23,23 @@ declare module '../../base/observation.ts' {
 
 export const deposedLeader: Rule = {
   code: 'check/deposed-leader',
-  level: 1,
-  since: '0.1.0',
-  cases: {
-    /** The leader reaches its quorum, but cannot write to it. */
-    'out-of-sync': { level: 2, since: '0.1.5' },
-    /** The invariant of `exclusive` could not rule out a split brain. */
-    invariant: { level: 4, since: '0.1.7' },
-    /** A user's program had several leaders, which may also be shards. */
-    several: { level: 4, since: '0.1.7' },
-  },
+  effect: 'doubts',
   message: 'it counts the {role} on {hosts}, which is paused or cannot reach its quorum',
   hint: 'Write `except: old` to count the others, or `{ cluster: led }` for a working leader.',
   judge: {
-    'powerless-leaders': ({ role, hosts, isOutOfSync }) => ({
-      case: isOutOfSync ? 'out-of-sync' : undefined,
+    'powerless-leaders': ({ role, hosts }) => ({
       facts: { role, hosts: hosts.join(', ') },
     }),
 
     'several-leaders'({ role, state, hosts }) {
       const count = `{ count: ${state} ${role}, is: 1 }`;
       return {
-        case: 'several',
         message: msg`[several-program-leaders] it passed while ${role} had several leaders, on ${hosts.join(', ')}`,
-        hint: msg`[count-leaders-first] Wait for \`${count}\` first. If several leaders are intended, turn off \`check/deposed-leader\` in \`without\`.`,
+        hint: msg`[count-leaders-first] Wait for \`${count}\` first. If several leaders are intended, waive this note with \`without\`.`,
       };
     },
 
     'acted-after-successor': ({ role, state, host, line }) => ({
-      case: 'invariant',
       message: `${role} on ${host} acted as ${state} ("${line}") after another process had, and never left that state in between`,
       hint: 'This is a split brain, unless it was elected again. If it was, add the line with which it steps down to `states`.',
     }),
@@ -87,24 +70,23 @@ export function examples(): Example[] {
       gives: 'nothing',
     },
     {
-      shows: "the leaders' journals lag behind",
+      shows: 'two leaders cannot act',
       observation: {
         kind: 'powerless-leaders',
         role: 'NameNode',
         hosts: ['m1', 'm2'],
-        isOutOfSync: true,
       },
-      gives: { case: 'out-of-sync', says: 'NameNode on m1, m2' },
+      gives: { says: 'NameNode on m1, m2' },
     },
     {
       shows: 'a program has two leaders',
       observation: several,
-      gives: { case: 'several', says: 'Db had several leaders, on m1, m2' },
+      gives: { says: 'Db had several leaders, on m1, m2' },
     },
     {
       shows: 'the hint has the check to wait for',
       observation: several,
-      gives: { case: 'several', says: '{ count: primary Db, is: 1 }' },
+      gives: { says: '{ count: primary Db, is: 1 }' },
     },
     {
       shows: 'an old leader acts again',
@@ -115,7 +97,7 @@ export function examples(): Example[] {
         host: 'm1',
         line: 'commit',
       },
-      gives: { case: 'invariant', says: 'Db on m1 acted as primary ("commit")' },
+      gives: { says: 'Db on m1 acted as primary ("commit")' },
     },
   ];
 }

@@ -14,8 +14,7 @@ declare module '../../base/observation.ts' {
 
 export const randomHosts: Rule = {
   code: 'check/random-hosts',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: 'the seed picks a single host for `{selector}`, so the other hosts are not checked',
   hint: 'Use `each` to check all of them, or bind the chosen host with `let`.',
   judge: {

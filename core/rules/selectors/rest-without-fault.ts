@@ -16,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const restWithoutFault: Rule = {
   code: 'check/rest-without-fault',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: 'no fault has named a host yet, so `rest` means all hosts',
   hint: 'Put the check after the fault, or name the hosts. `count` also takes `except: old`.',
   judge: {

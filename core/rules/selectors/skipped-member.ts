@@ -22,8 +22,7 @@ declare module '../../base/observation.ts' {
 
 export const skippedMember: Rule = {
   code: 'check/skipped-member',
-  level: 2,
-  since: '0.1.5',
+  effect: 'doubts',
   message: '`{selector}` skipped {hosts}, where no {role} was running',
   hint: 'Write `{members}` to include dead members, or `{running}` to skip them.',
   judge: {

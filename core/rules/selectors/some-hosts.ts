@@ -26,12 +26,7 @@ declare module '../../base/observation.ts' {
 
 export const someHosts: Rule = {
   code: 'check/some-hosts',
-  level: 1,
-  since: '0.1.0',
-  cases: {
-    /** A placeholder has the result of one host. */
-    'in-result': { level: 5, since: '0.1.9' },
-  },
+  effect: 'doubts',
   message: 'the check requires all of its hosts at once, but was true only on {hosts}',
   hint: 'Write `any-host: {selector}` if one host is enough.',
   judge: {
@@ -42,7 +37,6 @@ export const someHosts: Rule = {
     'value-of-one-host'({ name, field, host, values }) {
       const placeholder = `\${{ ${field === undefined ? name : `${name}.${field}`} }}`;
       return {
-        case: 'in-result',
         message: msg`[value-of-one-host] \`${placeholder}\` has the result of only one of this step's ${values.length} hosts`,
         hint:
           field === undefined
@@ -76,7 +70,6 @@ export function examples(): Example[] {
       shows: "the hosts' outputs differ",
       observation: { ...value, field: 'stdout' },
       gives: {
-        case: 'in-result',
         says: "`${{ terms.stdout }}` has the result of only one of this step's 2 hosts",
       },
     },
@@ -84,19 +77,18 @@ export function examples(): Example[] {
       shows: 'the hint spells out both readings',
       observation: { ...value, field: 'stdout' },
       gives: {
-        case: 'in-result',
         says: '`${{ terms.all.stdout }}` for all hosts, or `${{ terms.m2.stdout }}`',
       },
     },
     {
       shows: 'a capture has no field',
       observation: { ...value, field: undefined },
-      gives: { case: 'in-result', says: '`${{ terms }}` has' },
+      gives: { says: '`${{ terms }}` has' },
     },
     {
       shows: 'if all hosts agree, it only informs',
       observation: { ...value, field: undefined, values: ['1', '1'] },
-      gives: { case: 'in-result', says: 'Capture it in a step on one host', isMinor: true },
+      gives: { says: 'Capture it in a step on one host', isMinor: true },
     },
   ];
 }

@@ -10,8 +10,7 @@ declare module '../../base/observation.ts' {
 
 export const goalAlreadyMet: Rule = {
   code: 'check/goal-already-met',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: 'this goal is met before the fix, so an empty answer would earn its points',
   hint: 'Check something that the trouble makes false. If the answer must not break it, write `keep` instead of `goal`.',
   judge: {

@@ -4,55 +4,34 @@
  */
 
 import type { Example, Rule } from '../rule.ts';
-import { hasLapsed, isAlreadyNoted } from './held-check.ts';
+
+declare module '../../base/observation.ts' {
+  interface Observations {
+    'check-held': { heldOnlyAtFirst: boolean };
+  }
+}
 
 export const heldOnlyAtFirst: Rule = {
   code: 'check/held-only-at-first',
-  level: 1,
-  since: '0.1.0',
+  effect: 'doubts',
   message: 'the check was true when `since` opened the window, but not after this step started',
   hint: 'Point `since` at a step after which the check is false, or omit it.',
   judge: {
-    'check-held': (check, context) => hasLapsed(check) && !isAlreadyNoted(check, context) && {},
+    'check-held': ({ heldOnlyAtFirst }) => heldOnlyAtFirst && {},
   },
 };
 
 export function examples(): Example[] {
-  const check = {
-    kind: 'check-held',
-    wasAlwaysTrue: false,
-    heldOnlyAtFirst: true,
-    doubt: undefined,
-    wait: undefined,
-  } as const;
   return [
     {
       shows: 'the check is no longer true',
-      observation: check,
+      observation: { kind: 'check-held', heldOnlyAtFirst: true },
       gives: { says: 'but not after this step started' },
     },
     {
       shows: 'it is still true',
-      observation: { ...check, heldOnlyAtFirst: false },
+      observation: { kind: 'check-held', heldOnlyAtFirst: false },
       gives: 'nothing',
-    },
-    {
-      shows: 'it was true before the last action too, which is another rule',
-      observation: { ...check, wasAlwaysTrue: true },
-      gives: 'nothing',
-    },
-    {
-      shows: 'the step has a note that fails every level',
-      observation: {
-        ...check,
-        doubt: { kind: 'true-on-some-hosts', hosts: ['m1'], selector: 'all' },
-      },
-      gives: 'nothing',
-    },
-    {
-      shows: 'a note of a later level does not replace this one',
-      observation: { ...check, doubt: { kind: 'counted-only-reads', measure: 'w.ops' } },
-      gives: { says: 'but not after' },
     },
   ];
 }

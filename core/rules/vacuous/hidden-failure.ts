@@ -19,8 +19,7 @@ declare module '../../base/observation.ts' {
 
 export const hiddenFailure: Rule = {
   code: 'check/hidden-failure',
-  level: 2,
-  since: '0.1.5',
+  effect: 'refutes',
   message: '`fails` also hides the failure of `{check}`',
   hint: 'Give the check that is known to fail a `name`, and put that name in `fails.by`.',
   judge: {

@@ -10,13 +10,12 @@ declare module '../../base/observation.ts' {
 
 export const neverTriggered: Rule = {
   code: 'check/never-triggered',
-  level: 1,
-  since: '0.1.0',
+  effect: 'doubts',
   isAboutAllRuns: true,
   message: '`when` never became true, so `then` was not checked',
   hint: 'Add the fault that makes `when` true, or correct `when`.',
   judge: {
-    'whenever-ended': ({ windowCount }) => (windowCount === 0 ? {} : 'refuted'),
+    'whenever-ended': ({ windowCount }) => (windowCount === 0 ? {} : 'withdrawn'),
   },
 };
 
@@ -30,7 +29,7 @@ export function examples(): Example[] {
     {
       shows: 'one window is enough',
       observation: { kind: 'whenever-ended', windowCount: 1 },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
   ];
 }

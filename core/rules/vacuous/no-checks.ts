@@ -22,8 +22,7 @@ declare module '../../base/observation.ts' {
 
 export const noChecks: Rule = {
   code: 'check/no-checks',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: "nothing checks the outcome of the scenario's steps",
   hint: 'Add an `expect` after the fault, or `eventually`.',
   judge: {

@@ -23,23 +23,17 @@ declare module '../../base/observation.ts' {
 
 export const nothingToCheck: Rule = {
   code: 'check/nothing-to-check',
-  level: 1,
-  since: '0.1.1',
-  cases: {
-    /** The invariant of `exclusive` saw no process in that state. */
-    invariant: { level: 4, since: '0.1.7' },
-  },
+  effect: 'doubts',
   isAboutAllRuns: true,
   message: 'it had nothing to check: {why}',
   hint: 'Check the spelling, or add the step that could make it fail.',
   judge: {
     'monitor-ended'({ absent, isNamedElsewhere, readsOnlyEvents }) {
-      if (absent === undefined || isNamedElsewhere) return 'refuted';
+      if (absent === undefined || isNamedElsewhere) return 'withdrawn';
       return { facts: { why: absent }, isMinor: readsOnlyEvents };
     },
 
     'exclusive-state-unseen': ({ role, state }) => ({
-      case: 'invariant',
       message: `no line of ${role} matched the pattern for \`${state}\` under \`exclusive\``,
       hint: 'Check the pattern, and make sure that the program flushes each line.',
     }),
@@ -62,12 +56,12 @@ export function examples(): Example[] {
     {
       shows: 'the subject has existed',
       observation: { ...monitor, absent: undefined },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
     {
       shows: 'a step names it too',
       observation: { ...monitor, isNamedElsewhere: true },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
     {
       shows: 'a forbidden event only informs',
@@ -78,7 +72,6 @@ export function examples(): Example[] {
       shows: 'no process was ever seen to lead',
       observation: { kind: 'exclusive-state-unseen', role: 'Db', state: 'primary' },
       gives: {
-        case: 'invariant',
         says: 'no line of Db matched the pattern for `primary` under `exclusive`',
       },
     },

@@ -10,8 +10,7 @@ declare module '../../base/observation.ts' {
 
 export const oneSeed: Rule = {
   code: 'check/one-seed',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: 'its limits were not checked, because they require several seeds',
   hint: 'Run it with `quorate run --seeds 1..20`.',
   judge: {

@@ -1,7 +1,6 @@
 /**
  * A client has confirmed `cluster: serving`, but could test only a part of what its system does. For example, YARN has
- * started a container, but the configuration does not say whether MapReduce must work. The check may well be true, so
- * the note only informs.
+ * started a container, but the configuration does not say whether MapReduce must work.
  */
 
 import type { Text } from '../../base/errors/message.ts';
@@ -16,8 +15,7 @@ declare module '../../base/observation.ts' {
 
 export const servingIncomplete: Rule = {
   code: 'check/serving-incomplete',
-  level: 'informs',
-  since: '0.1.10',
+  effect: 'doubts',
   message: 'a client confirmed only a part of it: {why}',
   hint: 'If the rest matters, test it with a command or a workload.',
   judge: {

@@ -3,7 +3,8 @@
  * serving` in replays (core/runner/clients/confirmed-run.ts). That code observes a moment that remains untested,
  * because the budget of replays is spent or a replay gave no answer.
  *
- * A run that cannot be replayed, as with real processes, has no such clients at all. Its note only informs.
+ * A run that cannot be replayed, as with real processes, has no such clients at all. Its note only informs, because a
+ * strict run then gets `check/not-verified`.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';
@@ -18,10 +19,9 @@ declare module '../../base/observation.ts' {
 
 export const servingUnconfirmed: Rule = {
   code: 'check/serving-unconfirmed',
-  level: 2,
-  since: '0.1.5',
+  effect: 'doubts',
   message: 'no client confirmed it for the whole period: {why}',
-  hint: "Add a command or a workload that writes, and turn this note off in the cluster's `without`.",
+  hint: 'Add a command or a workload that writes, and waive this note with `without`.',
   judge: {
     'serving-untested'({ why }) {
       if (why !== undefined) return { facts: { why } };

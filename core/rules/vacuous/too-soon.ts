@@ -1,53 +1,34 @@
 /**
- * The timeline ends with a fault and checks that neither wait nor last. If all of them were true before the fault too,
- * they ran before the cluster could have noticed it.
- *
- * These last checks are judged together: once one of them has reacted to the fault, none came too soon. In a strict
- * run, the watch dismisses the note if the checks stay true.
+ * The timeline ends with a fault and checks that neither wait nor last. If they were true before the fault too, they
+ * ran before the cluster could have noticed it. The watch then decides. This note is for a watch that saw no fall, but
+ * could not confirm them either: they were unknown for a while, or an invariant failed meanwhile.
  */
 
 import type { Example, Rule } from '../rule.ts';
-import { type HeldCheck, hasLapsed, isAlreadyNoted } from './held-check.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
-    /** One of those last checks has held. If it has reacted, this is observed for each of them. */
-    'last-check-held': HeldCheck & {
-      /** It is among the last checks only because of how groups and loops turned out in this run. */
-      isAcrossLists: boolean;
-    };
+    'last-check-watched': { wasAlwaysTrue: boolean; hasSurvived: boolean };
   }
 }
 
 export const tooSoon: Rule = {
   code: 'check/too-soon',
-  level: 1,
-  since: '0.1.1',
-  cases: {
-    /** The checks follow the fault only across the edge of a group or loop. */
-    'across-lists': { level: 2, since: '0.1.5' },
-  },
+  effect: 'doubts',
   isAboutAllRuns: true,
   message:
     'the check was true before the fault, and runs before the cluster could have detected the fault',
   hint: "Add `for`, with a duration longer than the cluster's timeouts.",
+
   judge: {
-    'last-check-held'(check, context) {
-      if (hasLapsed(check) || isAlreadyNoted(check, context)) return undefined;
-      if (!check.wasAlwaysTrue) return 'refuted';
-      return check.isAcrossLists ? { case: 'across-lists' } : {};
-    },
+    'last-check-watched': ({ wasAlwaysTrue, hasSurvived }) =>
+      wasAlwaysTrue ? !hasSurvived && {} : 'withdrawn',
   },
 };
 
 export function examples(): Example[] {
-  const check = {
-    kind: 'last-check-held',
-    wasAlwaysTrue: true,
-    heldOnlyAtFirst: false,
-    doubt: undefined,
-    isAcrossLists: false,
-  } as const;
+  const check = { kind: 'last-check-watched', wasAlwaysTrue: true, hasSurvived: false } as const;
+
   return [
     {
       shows: 'the check was true before the fault',
@@ -55,27 +36,14 @@ export function examples(): Example[] {
       gives: { says: 'before the cluster could have detected' },
     },
     {
-      shows: 'the fault is in the last round of a loop',
-      observation: { ...check, isAcrossLists: true },
-      gives: { case: 'across-lists', says: 'Add `for`' },
+      shows: 'the watch has confirmed it',
+      observation: { ...check, hasSurvived: true },
+      gives: 'nothing',
     },
     {
       shows: 'the fault has made it true',
       observation: { ...check, wasAlwaysTrue: false },
-      gives: 'refutation',
-    },
-    {
-      shows: 'a check that has lapsed refutes nothing',
-      observation: { ...check, wasAlwaysTrue: false, heldOnlyAtFirst: true },
-      gives: 'nothing',
-    },
-    {
-      shows: 'the step has a note that fails every level',
-      observation: {
-        ...check,
-        doubt: { kind: 'true-on-some-hosts', hosts: ['m1'], selector: 'all' },
-      },
-      gives: 'nothing',
+      gives: 'withdrawal',
     },
   ];
 }

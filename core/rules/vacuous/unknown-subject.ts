@@ -22,14 +22,13 @@ declare module '../../base/observation.ts' {
 
 export const unknownSubject: Rule = {
   code: 'check/unknown-subject',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   isAboutAllRuns: true,
   message: 'no {kind} `{name}` existed at any time in this run',
   hint: 'Check the spelling. If it is meant never to exist, say so under `without`.',
   judge: {
     'named-subject'({ noun, name, known }) {
-      if (known.includes(name)) return 'refuted';
+      if (known.includes(name)) return 'withdrawn';
       return { facts: { kind: noun, name }, hint: didYouMean(name, known) };
     },
   },
@@ -51,7 +50,7 @@ export function examples(): Example[] {
     {
       shows: 'the table has existed',
       observation: { ...table, name: 'orders' },
-      gives: 'refutation',
+      gives: 'withdrawal',
     },
   ];
 }

@@ -20,10 +20,9 @@ declare module '../../base/observation.ts' {
 
 export const unknownForAWhile: Rule = {
   code: 'check/unknown',
-  level: 1,
-  since: '0.1.0',
+  effect: 'doubts',
   message: 'the check could not be evaluated for {time}',
-  hint: "If the gap matters, check something that can be observed during the fault, such as an event. Otherwise keep checking until the cluster has recovered, or turn this note off in the cluster's `without`.",
+  hint: 'If the gap matters, check something that can be observed during the fault, such as an event. Otherwise keep checking until the cluster has recovered, or waive this note with `without`.',
   judge: {
     'monitor-gaps': ({ unknownUs, isBrief, readsOnlyDisks }) =>
       findingFor(unknownUs, readsOnlyDisks || isBrief),

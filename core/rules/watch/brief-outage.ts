@@ -16,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const briefOutage: Rule = {
   code: 'check/brief-outage',
-  level: 'informs',
-  since: '0.1.9',
+  effect: 'informs',
   message:
     'the check came only {time} after the fault, and a later step ended the outage, so it shows nothing about a longer one',
   hint: 'Put a `wait` before the check that is as long as the outage to be survived.',

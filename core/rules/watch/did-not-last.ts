@@ -5,21 +5,15 @@
 
 import { SECOND } from '../../simulator/kernel/time.ts';
 import type { Example, Rule } from '../rule.ts';
-import { caseOf, factsOfFall } from './watched-check.ts';
+import { factsOfFall } from './watched-check.ts';
 
 export const didNotLast: Rule = {
   code: 'check/did-not-last',
-  level: 4,
-  since: '0.1.7',
-  cases: {
-    /** Level 4 accepts the fall. */
-    'fewer-excuses': { level: 5, since: '0.1.9' },
-  },
+  effect: 'refutes',
   message: 'the check passed, but was no longer true {time} later: {saw}',
   hint: 'To see why, {edit}.',
   judge: {
-    'check-fell': (fell) =>
-      fell.during === 'short' && { case: caseOf(fell), facts: factsOfFall(fell) },
+    'check-fell': (fell) => fell.during === 'short' && { facts: factsOfFall(fell) },
   },
 };
 
@@ -33,9 +27,7 @@ export function examples(): Example[] {
   const fell = {
     kind: 'check-fell',
     fall,
-    watch: 'short',
     during: 'short',
-    hasOldExcuse: false,
     hasLaterCommand: false,
   } as const;
   return [
@@ -68,11 +60,6 @@ export function examples(): Example[] {
       shows: 'a later command may expect the change',
       observation: { ...fell, hasLaterCommand: true },
       gives: { says: 'If a later command already asserts' },
-    },
-    {
-      shows: 'level 4 would have excused it',
-      observation: { ...fell, hasOldExcuse: true },
-      gives: { case: 'fewer-excuses', says: '9 s later' },
     },
     {
       shows: "a fall in the long watch is another rule's",

@@ -5,51 +5,44 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import type { Example, Rule } from '../rule.ts';
-import { caseOf, type WatchedCheck } from './watched-check.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
     /** `error` is why the replay has ended, if that is known. */
-    'replay-incomplete': WatchedCheck & { error: Text | undefined };
+    'replay-incomplete': { error: Text | undefined };
     /** The run has gone on for the watch, and has failed then, or could not evaluate a check. */
-    'watch-failed': { error: Text; isFailureOfRun: boolean; hasShortWatch: boolean };
-    /** A note or a check needs a replay, in a run with real processes. */
-    'replay-impossible': { hasOldExcuse: boolean };
+    'watch-failed': { error: Text; isFailureOfRun: boolean };
+    /** A note or a check needs a replay, and the run has real processes, or follows the wall clock. */
+    'replay-impossible': { hasRealProcesses: boolean };
   }
 }
 
 export const notVerified: Rule = {
   code: 'check/not-verified',
-  level: 3,
-  since: '0.1.6',
-  cases: {
-    /** Only level 4 gives the check this watch. */
-    'any-watch': { level: 4, since: '0.1.7' },
-    /** Level 4 accepts the check unverified. */
-    'fewer-excuses': { level: 5, since: '0.1.9' },
-  },
+  effect: 'doubts',
   message: 'it could not be confirmed: {why}',
-  hint: "Fix the cause, or turn this note off in the cluster's `without`.",
+  hint: 'Fix the cause, or waive this note with `without`.',
   judge: {
     'replay-incomplete': (check) => ({
-      case: caseOf(check, 'any-watch'),
       facts: { why: check.error ?? msg`[replay-ended-early] the replay ended early` },
     }),
 
-    'watch-failed'({ error, isFailureOfRun, hasShortWatch }) {
-      if (!hasShortWatch) return undefined;
-
-      const why = isFailureOfRun
-        ? msg`[failed-after-last-step] the run failed after its last step: ${error}`
-        : error;
-      return { case: 'any-watch', facts: { why } };
+    'watch-failed'({ error, isFailureOfRun }) {
+      if (!isFailureOfRun) return { facts: { why: error } };
+      return {
+        message: msg`[failed-after-last-step] the run failed after its last step: ${error}`,
+        hint: msg`[end-with-wait] To see why, end the timeline with \`wait: 30s\`.`,
+        isRefutation: true,
+      };
     },
 
-    'replay-impossible': ({ hasOldExcuse }) => ({
-      case: hasOldExcuse ? 'fewer-excuses' : undefined,
+    'replay-impossible': ({ hasRealProcesses }) => ({
       facts: {
-        why: msg`[real-processes-not-replayable] a run with real processes cannot be replayed; add \`for\` to show that the check stays true`,
+        why: hasRealProcesses
+          ? msg`[real-processes-not-replayable] a run with real processes cannot be replayed`
+          : msg`[live-not-replayable] a served or interactive run is not replayed`,
       },
+      hint: msg`[add-for] Add \`for\` to show that the check stays true, and wait for any background job.`,
     }),
   },
 };
@@ -57,15 +50,12 @@ export const notVerified: Rule = {
 export function examples(): Example[] {
   const replay = {
     kind: 'replay-incomplete',
-    watch: 'early',
-    hasOldExcuse: false,
     error: undefined,
   } as const;
   const failed = {
     kind: 'watch-failed',
     error: 'm1 threw',
     isFailureOfRun: true,
-    hasShortWatch: true,
   } as const;
   return [
     {
@@ -74,34 +64,19 @@ export function examples(): Example[] {
       gives: { says: 'confirmed: the replay ended early' },
     },
     {
-      shows: 'that of a short watch belongs to level 4',
-      observation: { ...replay, watch: 'short', error: 'out of time' },
-      gives: { case: 'any-watch', says: 'confirmed: out of time' },
-    },
-    {
       shows: 'the run fails after its last step',
       observation: failed,
-      gives: { case: 'any-watch', says: 'failed after its last step: m1 threw' },
+      gives: { says: 'failed after its last step: m1 threw', isRefutation: true },
     },
     {
       shows: 'a check throws while it is watched',
       observation: { ...failed, isFailureOfRun: false },
-      gives: { case: 'any-watch', says: 'confirmed: m1 threw' },
-    },
-    {
-      shows: 'below level 4, that time does not count',
-      observation: { ...failed, hasShortWatch: false },
-      gives: 'nothing',
+      gives: { says: 'confirmed: m1 threw' },
     },
     {
       shows: 'real processes have no replay',
-      observation: { kind: 'replay-impossible', hasOldExcuse: false },
+      observation: { kind: 'replay-impossible', hasRealProcesses: true },
       gives: { says: 'cannot be replayed' },
-    },
-    {
-      shows: 'level 4 would have excused that',
-      observation: { kind: 'replay-impossible', hasOldExcuse: true },
-      gives: { case: 'fewer-excuses', says: 'add `for`' },
     },
   ];
 }

@@ -16,8 +16,7 @@ declare module '../../base/observation.ts' {
 
 export const resultChanged: Rule = {
   code: 'check/result-changed',
-  level: 5,
-  since: '0.1.9',
+  effect: 'refutes',
   message:
     'the command gave the expected result, but no longer did when it was repeated {time} later: {saw}',
   hint: 'To see why, repeat the step after a `wait` of that length. If the change is intended, end the timeline with a step that expects it.',

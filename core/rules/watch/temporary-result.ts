@@ -1,7 +1,7 @@
 /**
  * A command that only reads has given the expected result, but gave another when the watch repeated it in a replay
  * without the later steps. It came in the middle of the timeline, or showed a state such as safe mode. Its author may
- * thus have meant only that moment, so the note only informs; result-changed.ts has the case that fails.
+ * thus have meant only that moment, so nothing is refuted, as it is in result-changed.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';
@@ -17,8 +17,7 @@ declare module '../../base/observation.ts' {
 
 export const temporaryResult: Rule = {
   code: 'check/temporary-result',
-  level: 'informs',
-  since: '0.1.10',
+  effect: 'doubts',
   message: 'the result did not last, and had changed by itself {time} later: {saw}',
   hint: 'If it is meant to last, put a `wait` of that length before the step.',
   judge: {

@@ -1,7 +1,6 @@
 /**
  * What the rules of the watch share. A strict run keeps watching checks after they have passed, and
- * core/timeline/watch/judge decides whether they have lasted. Levels 3, 4 and 5 each watch more checks or accept fewer
- * excuses, so a note names the case of the lowest level that rejects its check.
+ * core/timeline/watch/judge decides whether they have lasted.
  */
 
 import { type Facts, msg, type Text } from '../../base/errors/message.ts';
@@ -10,7 +9,7 @@ import { formatPlainSeconds, SECOND } from '../../simulator/kernel/time.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
-    'check-fell': WatchedCheck & {
+    'check-fell': {
       fall: CheckFall;
       /** Whether it fell in the seconds after it had passed, or in a replay that waited for minutes. */
       during: 'short' | 'long';
@@ -18,13 +17,6 @@ declare module '../../base/observation.ts' {
       hasLaterCommand: boolean;
     };
   }
-}
-
-export interface WatchedCheck {
-  /** `early` if the check had not reacted to the last fault, and `impaired` if only level 4 counts it as early. */
-  watch: 'short' | 'early' | 'impaired';
-  /** Levels 3 and 4 have an excuse for it, which level 5 no longer accepts. */
-  hasOldExcuse: boolean;
 }
 
 /** A check that has stopped being true. */
@@ -35,15 +27,6 @@ export interface CheckFall {
   coveringUs: number;
   /** `expect` and `final` have a step, in the timeline or in `eventually`. The others are the monitors of a group or scenario. */
   owner: 'expect' | 'final' | 'group' | 'scenario';
-}
-
-/** @param caseOfLevel4 undefined if level 4 has the rule itself, as its lowest level */
-export function caseOf(
-  { watch, hasOldExcuse }: WatchedCheck,
-  caseOfLevel4?: string,
-): string | undefined {
-  if (hasOldExcuse) return 'fewer-excuses';
-  return watch === 'early' ? undefined : caseOfLevel4;
 }
 
 export function factsOfFall({ fall, hasLaterCommand }: Observation<'check-fell'>): Facts {
@@ -58,7 +41,7 @@ export function factsOfFall({ fall, hasLaterCommand }: Observation<'check-fell'>
 }
 
 /**
- * The edit after which a plain run fails at this fall, with a full report. It adds a step and changes none: `for` on
+ * The edit after which a step fails at this fall, with a full report. It adds a step and changes none: `for` on
  * a step with `within` would wait for the next period in which the check is true, and could pass.
  */
 export function editThatShows({ coveringUs, owner }: CheckFall): Text {

@@ -15,8 +15,7 @@ declare module '../../base/observation.ts' {
 
 export const deadClient: Rule = {
   code: 'check/dead-client',
-  level: 1,
-  since: '0.1.2',
+  effect: 'doubts',
   message: '`{workload}` was killed, so `{measure}` says nothing about the time after that',
   hint: 'Run the workload on a host that no fault hits, or check the metric before the client dies.',
   judge: {

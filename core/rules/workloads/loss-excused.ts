@@ -1,6 +1,6 @@
 /**
- * An invariant has allowed a loss of data because the scenario asked for it, as with a forced format. The reader of a
- * PASS should know that.
+ * An invariant has allowed a loss of data because the scenario asked for it, as with a forced format. The scenario
+ * makes no claim about that data, so the note only informs.
  */
 
 import type { Text } from '../../base/errors/message.ts';
@@ -15,13 +15,12 @@ declare module '../../base/observation.ts' {
 
 export const lossExcused: Rule = {
   code: 'check/loss-excused',
-  level: 'informs',
-  since: '0.1.2',
+  effect: 'informs',
   message: 'it allows a data loss that the scenario causes on purpose: {why}',
   hint: 'Check that the data you need still exists.',
   judge: {
     'invariant-ended': ({ excuse }) =>
-      excuse !== undefined && { facts: { why: excuse }, isMinor: true },
+      excuse !== undefined && { facts: { why: excuse } },
   },
 };
 
@@ -30,7 +29,7 @@ export function examples(): Example[] {
     {
       shows: 'edits were discarded on request',
       observation: { kind: 'invariant-ended', excuse: '3 edits were skipped' },
-      gives: { says: 'on purpose: 3 edits were skipped', isMinor: true },
+      gives: { says: 'on purpose: 3 edits were skipped' },
     },
     {
       shows: 'nothing was lost',

@@ -2,7 +2,7 @@
  * A metric such as `errors` is 0 only because the workload did nothing that could count. The check observes this as a
  * doubt, unless its limit would accept a 1 too.
  *
- * In the case `not-counted`, 0 stands in for a value that nobody measured, and the metric says whether that matters:
+ * Sometimes 0 stands in for a value that nobody measured, and the metric says whether that matters:
  * - `lost` of a workload that never reads its writes back. The note only informs while the invariants would fail a run
  *   that loses data, and in a saved finding, which checks `lost` of every workload.
  * - A plugin's metric that never had a value. The note only informs, since some get one only if things go wrong.
@@ -21,19 +21,13 @@ declare module '../../base/observation.ts' {
 
 export const noOperations: Rule = {
   code: 'check/no-operations',
-  level: 1,
-  since: '0.1.0',
-  cases: {
-    /** The metric was not measured at all. */
-    'not-counted': { level: 5, since: '0.1.9' },
-  },
+  effect: 'doubts',
   message: '`{measure}` is 0 only because `{workload}` performed no relevant operations',
   hint: 'Give the workload time to work, and add `{ measure: {workload}.acknowledged, is: at least 1 }`.',
   judge: {
     'measured-idle-workload': ({ measure }) => ({ facts: factsOfMeasure(measure) }),
 
     'metric-assumed': ({ message, hint, isMinor }) => ({
-      case: 'not-counted',
       message,
       hint,
       isMinor,
@@ -60,12 +54,12 @@ export function examples(): Example[] {
     {
       shows: 'nothing else would notice a loss',
       observation: { ...lost, isMinor: false },
-      gives: { case: 'not-counted', says: 'does not count lost writes' },
+      gives: { says: 'does not count lost writes' },
     },
     {
       shows: 'the invariants would',
       observation: { ...lost, isMinor: true },
-      gives: { case: 'not-counted', says: 'reads its writes back', isMinor: true },
+      gives: { says: 'reads its writes back', isMinor: true },
     },
   ];
 }

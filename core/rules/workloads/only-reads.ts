@@ -15,10 +15,9 @@ declare module '../../base/observation.ts' {
 
 export const onlyReads: Rule = {
   code: 'check/only-reads',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   message: '`{measure}` has counted only reads, so it does not show that `{workload}` can write',
-  hint: 'Check `{workload}.acknowledged-writes` instead. If only reads are meant to work, turn this note off with the `without` of the check.',
+  hint: 'Check `{workload}.acknowledged-writes` instead. If only reads are meant to work, waive this note with `without`.',
   judge: {
     'counted-only-reads': ({ measure }) => ({ facts: factsOfMeasure(measure) }),
   },

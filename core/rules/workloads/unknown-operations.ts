@@ -1,6 +1,6 @@
 /**
  * `failed` counts only the operations that were refused. A scenario that checks nothing else probably means all errors,
- * including the operations that got no response. Its check is still true, so the note only informs.
+ * including the operations that got no response. A client that gets no response at all meets `failed: 0`.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -20,17 +20,13 @@ const COUNTING_UNKNOWN = ['unknown', 'errors', 'error-rate'];
 
 export const unknownOperations: Rule = {
   code: 'check/unknown-operations',
-  level: 'informs',
-  since: '0.1.2',
+  effect: 'doubts',
   message: '`failed` excludes operations that got no response, and `{workload}` had {count}',
   hint: 'Check `{workload}.errors`, which counts both.',
   judge: {
     'failures-checked'({ workload, checkedMetrics, unknownCount }) {
       const isCovered = checkedMetrics.some((name) => COUNTING_UNKNOWN.includes(name));
-      return (
-        !isCovered &&
-        unknownCount > 0 && { facts: { workload, count: unknownCount }, isMinor: true }
-      );
+      return !isCovered && unknownCount > 0 && { facts: { workload, count: unknownCount } };
     },
   },
 };
@@ -46,7 +42,7 @@ export function examples(): Example[] {
     {
       shows: 'two operations timed out',
       observation: checked,
-      gives: { says: '`w` had 2', isMinor: true },
+      gives: { says: '`w` had 2' },
     },
     {
       shows: 'all got a response',

@@ -10,10 +10,9 @@ declare module '../../base/observation.ts' {
 
 export const workloadFailed: Rule = {
   code: 'check/workload-failed',
-  level: 1,
-  since: '0.1.1',
+  effect: 'doubts',
   message: 'it exited with status {code} on {host} before finishing its work',
-  hint: "Use `--trace` to see its errors. If it is expected to give up, turn this note off in the cluster's `without`.",
+  hint: 'Use `--trace` to see its errors. If it is expected to give up, waive this note with `without`.',
   judge: {
     'workload-ended'({ processes }) {
       const failed = processes.find(({ errorCode }) => errorCode);

@@ -3,10 +3,10 @@
 import { english } from '../../base/errors/message.ts';
 import { groupBy } from '../../base/util/lists.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
-import type { Note } from '../../result/note.ts';
+import { moreSevere, type Note } from '../../result/note.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { readNotes, withAddedNotes } from '../../result/stored-notes.ts';
-import { Judge, moreSevere } from '../../rules/judge.ts';
+import { Judge } from '../../rules/judge.ts';
 import { isDeclaredAbsent } from '../../scenario/absent-programs.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import {

@@ -99,7 +99,7 @@ export class Confirmation {
       ...claims.filter(({ servers }) => servers === 'unknown'),
       ...lastByCheck.values(),
     ]);
-    const why = msg`[clients-sampled] clients tested only ${chosen.size} of ${claims.length} points in time; \`--strict-level 5\` tests all of them`;
+    const why = msg`[clients-sampled] clients tested only ${chosen.size} of ${claims.length} points in time; a strict run tests all of them`;
     const skipped = claims.filter((claim) => !chosen.has(claim)).map(({ check }) => check);
     for (const check of new Set(skipped)) this.unconfirmed.push({ check, why });
     return claims.filter((claim) => chosen.has(claim));

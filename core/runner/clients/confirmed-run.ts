@@ -185,9 +185,8 @@ function notesOnUnconfirmed(
   incomplete: readonly Unconfirmed[] = [],
 ): Note[] {
   const judge = new Judge(scenario);
-  for (const { check, why } of unconfirmed)
-    judge.observe({ kind: 'serving-untested', why }, check, check.excused);
+  for (const { check, why } of unconfirmed) judge.observe({ kind: 'serving-untested', why }, check);
   for (const { check, why } of incomplete)
-    judge.observe({ kind: 'serving-partly-tested', why }, check, check.excused);
+    judge.observe({ kind: 'serving-partly-tested', why }, check);
   return judge.notes;
 }

@@ -194,8 +194,7 @@ export class InteractiveSession {
 
   /** Evaluates a check by reading host state directly, since a query message would take time and change the trace. */
   private holds(check: Check, scope: StepScope): Promise<boolean> {
-    const { registry, view, judge, observe, namedSubjects, clientEvidence, startedAt } =
-      this.context;
+    const { registry, view, observe, namedSubjects, clientEvidence, startedAt } = this.context;
     const world = this.context.stepView({ names: this.namesIn(scope) }, scope.path, startedAt);
 
     const askedProbes: MonitoredProbe[] = [];
@@ -209,7 +208,6 @@ export class InteractiveSession {
         {
           registry,
           view,
-          judge,
           observe,
           namedSubjects,
           clientEvidence,

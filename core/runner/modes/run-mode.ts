@@ -53,7 +53,7 @@ export const SIMULATED_MODE: RunMode = {
   maxKeptEvents: Number.POSITIVE_INFINITY,
   endsWithTimeline: true,
   slackUs: 0,
-  findsVacuousChecks: true,
+  canWatchChecks: true,
   appliesRestartTimes: true,
   withOwnLanes: (hosts) => hosts,
   attach: () => ({}),

@@ -1,7 +1,7 @@
 /**
  * The phase after the last step of a strict run: the cluster goes on until the watched checks have lasted. The trace,
- * the measures and the final checks are complete by then, and so are the same at every strict level. If overtime came
- * before the final checks, the extra time to recover could let a strict run pass where a plain one fails.
+ * the measures and the final checks are complete by then, and so are the same as in a run that is not strict. If overtime came
+ * before the final checks, the extra time to recover could let a strict run pass where the other one fails.
  */
 
 import type { ScenarioResult } from '../../result/result.ts';

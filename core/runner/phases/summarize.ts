@@ -30,7 +30,7 @@ export function summarize(
   observeSimulatedTears(annotations, timelineRun);
 
   const { registry, measures } = timelineRun;
-  const exercised = timelineRun.judge.refuted;
+  const exercised = timelineRun.judge.withdrawn;
   const checkedMeasures = measures.checked;
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
   const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, timelineRun) : [];

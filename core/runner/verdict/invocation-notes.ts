@@ -2,22 +2,23 @@
 
 import type { Observation } from '../../base/observation.ts';
 import type { ScenarioResult } from '../../result/result.ts';
-import { withAddedNotes } from '../../result/stored-notes.ts';
-import { Judge } from '../../rules/judge.ts';
+import { Judge, noteKey } from '../../rules/judge.ts';
 import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
+import { withRulings } from './notes-of-file.ts';
 
 interface InvocationFacts {
   readonly isSweep: boolean;
-  readonly isStrict: boolean;
+  readonly needsChecks: boolean;
+  readonly needsUsedWaivers: boolean;
   readonly unvariedRestarts: readonly string[];
 }
 
 export function withNotesOfInvocation<R extends ScenarioResult>(
   result: R,
   scenario: ScenarioModel,
-  { isSweep, isStrict, unvariedRestarts }: InvocationFacts,
+  { isSweep, needsChecks, needsUsedWaivers, unvariedRestarts }: InvocationFacts,
 ): R {
   const {
     at,
@@ -26,12 +27,26 @@ export function withNotesOfInvocation<R extends ScenarioResult>(
   const judge = new Judge(scenario);
 
   if (limit) judge.observe({ kind: 'seed-limits', isSweep }, { title: 'over-seeds', at: limit.at });
-  if (isStrict) judge.observe(checksOf(scenario), { title: 'timeline', at });
+  if (needsChecks) judge.observe(checksOf(scenario), { title: 'timeline', at });
   if (isSweep) {
     const restarts = { roles: unvariedRestarts, realisticRange: REALISTIC_RESTART_TIME };
     judge.observe({ kind: 'unvaried-restarts', ...restarts }, { title: 'restart-times', at });
   }
-  return withAddedNotes(result, judge.notes);
+
+  const noted = withRulings(result, judge, isSweep);
+  return needsUsedWaivers ? withRulings(noted, judgeWaivers(noted, scenario), isSweep) : noted;
+}
+
+function judgeWaivers(
+  { waived = [] }: ScenarioResult,
+  { file, waivers = [] }: ScenarioModel,
+): Judge {
+  const judge = new Judge({});
+  for (const { code, at } of waivers.filter((waiver) => waiver.at.file === file)) {
+    const isUsed = waived.some(({ waivedAt }) => noteKey({ at: waivedAt }) === noteKey({ at }));
+    judge.observe({ kind: 'waiver', name: code, isUsed }, { title: 'without', at });
+  }
+  return judge;
 }
 
 function checksOf(scenario: ScenarioModel): Observation<'scenario-checks'> {

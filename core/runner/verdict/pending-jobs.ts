@@ -5,8 +5,7 @@
 
 import { messageAt } from '../../base/errors/message.ts';
 import type { ScenarioResult } from '../../result/result.ts';
-import { readNotes, withNotes } from '../../result/stored-notes.ts';
-import { harmPending } from '../../rules/commands/harm-pending.ts';
+import { readNotes, readWaivedNotes, withNotes } from '../../result/stored-notes.ts';
 import { jobRunning } from '../../rules/commands/job-running.ts';
 import { noteKey, notesOn } from '../../rules/judge.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
@@ -19,9 +18,10 @@ export async function withPendingJobsVerified(
   replay: Replayer,
 ): Promise<ScenarioResult> {
   const notes = readNotes(result);
-  const jobs = notes.filter(({ code }) => code === jobRunning.code);
-  if (!result.passed || jobs.length === 0 || scenario.silencedNotes?.includes(harmPending.code))
-    return result;
+  const jobs = [...notes, ...readWaivedNotes(result)].filter(
+    ({ code }) => code === jobRunning.code,
+  );
+  if (!result.passed || jobs.length === 0) return result;
 
   const { passed, failure } = await replay({ until: 'end', next: 'await-jobs' });
   const otherNotes = notes.filter((note) => !jobs.includes(note));
@@ -32,6 +32,6 @@ export async function withPendingJobsVerified(
   const disruption = failure && messageAt(failure, 'message');
   return withNotes(result, [
     ...otherNotes,
-    ...notesOn({ kind: 'job-awaited', disruption }, { title, at: at! }),
+    ...notesOn({ kind: 'job-awaited', disruption }, { title, at: at! }, scenario),
   ]);
 }

@@ -5,7 +5,7 @@
 
 import { describeMatcher } from '../../plugin/matchers/match.ts';
 import type { Failure } from '../../result/failure.ts';
-import { type StrictLevel, strictFlags } from '../../rules/levels.ts';
+import { hasRunToEnd, verdictOf } from '../../result/verdict.ts';
 import { blankFailure } from '../../scenario/blank.ts';
 import {
   distributions,
@@ -28,10 +28,7 @@ export class SweepChecker {
   private readonly runs: ScenarioReport[] = [];
 
   /** `seeds` is empty if the runs are independent instead of a sweep. */
-  constructor(
-    private readonly seeds: readonly number[],
-    private readonly strictLevel?: StrictLevel,
-  ) {}
+  constructor(private readonly seeds: readonly number[]) {}
 
   /** Returns the failure of the sweep, if this is its last run. Must be called in the order of the runs. */
   check(report: ScenarioReport, isLastSeed: boolean): SweepFailure | undefined {
@@ -39,13 +36,15 @@ export class SweepChecker {
     this.runs.push(report);
     if (!isLastSeed) return undefined;
     const runs = this.runs.splice(0);
-    if (!report.passed || report.skipped !== undefined) return undefined;
-    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report, this.strictLevel);
+    // A failure of the sweep outweighs a doubt about its last run.
+    const hasFailed = !hasRunToEnd(report) || verdictOf(report) === 'fail';
+    if (hasFailed || report.skipped !== undefined) return undefined;
+    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report);
     return failure && { failure, failureOfSeeds: runs.length };
   }
 
   private neverSeen(runs: readonly ScenarioReport[], lastRun: ScenarioReport): Failure | undefined {
-    const passed = runs.filter((run) => run.passed);
+    const passed = runs.filter(hasRunToEnd);
     const missed = lastRun.sightings.find(({ check }) =>
       passed.every(({ sightings }) =>
         sightings.some((sighting) => sighting.check === check && sighting.seenMs === undefined),
@@ -61,7 +60,7 @@ export class SweepChecker {
       expected: `once: ${check}`,
       actual: saw,
       atMs: lastRun.virtualTimeMs,
-      replay: replayCommand(lastRun, ['--seeds', this.formatSeeds()], this.strictLevel),
+      replay: replayCommand(lastRun, ['--seeds', this.formatSeeds()]),
     };
   }
 
@@ -73,13 +72,12 @@ export class SweepChecker {
 }
 
 function replayCommand(
-  { file, params, uptimeRange, replayFlags }: ScenarioReport,
+  { file, params, uptimeRange, replayFlags, isStrict }: ScenarioReport,
   seedFlags: readonly string[],
-  strictLevel: StrictLevel | undefined,
 ): string {
   // The runs of `play` and the reports of older releases have no flags of their own.
   const flags = replayFlags ?? [
-    ...(strictLevel ? strictFlags(strictLevel) : []),
+    ...(isStrict === false ? ['--no-strict'] : []),
     ...(uptimeRange === undefined ? [] : ['--uptime', uptimeRange]),
   ];
   return commandLine(['run', file, ...seedFlags, ...paramFlags(params), ...flags]);
@@ -92,11 +90,7 @@ const STATISTIC_NAMES: Readonly<Record<Statistic, string>> = {
   most: 'highest value',
 };
 
-function violatedLimit(
-  runs: readonly ScenarioReport[],
-  last: ScenarioReport,
-  strictLevel: StrictLevel | undefined,
-): Failure | undefined {
+function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {
   const measured = distributions(runs);
   for (const limit of last.seedLimits ?? []) {
     if (testLimit(limit, runs)) continue;
@@ -114,7 +108,7 @@ function violatedLimit(
         ? `${observed.text}, with ${describeSeed(observed)}${missingRemark}`
         : 'no value for any seed',
       atMs: last.virtualTimeMs,
-      replay: replayCommand(last, ['--seed', String(missing[0] ?? observed?.seed)], strictLevel),
+      replay: replayCommand(last, ['--seed', String(missing[0] ?? observed?.seed)]),
     };
   }
 

@@ -6,39 +6,40 @@
  *    `fails`. A workload's history is checked after the run, and a violation counts as a failed invariant.
  * 2. Callers report to `conclude` what only they can see: Ctrl-C, `--timeout`, a thread that died, or a trace that
  *    differs under `--replay` or `--verify-determinism`.
- * 3. `settleNotes` confirms or dismisses the run's notes, with replays if they are needed. A note marks a check that
- *    passed but proves less than it seems to; its rule (core/rules) has the level at which it fails a run.
- * 4. `SuiteJudge` applies `--strict` to those notes, and whatever depends on the other matrix cells and seeds.
+ * 3. `settleNotes` completes the run's notes, with replays if they are needed. A note refutes the claim, doubts it, or
+ *    informs (core/result/note.ts).
+ * 4. `SuiteJudge` turns those notes into FAIL or UNKNOWN, and applies what depends on the other matrix cells and seeds.
  *
  * Only `conclude` lets a run pass: it must have no failure, and must not have been interrupted. Testing for a failure
  * alone would pass a run that was stopped before its checks. An interrupted run cannot satisfy `fails` either.
  *
  * The order matters. Suppose that `fails` names a check under `eventually`, which does fail, and that a `sometimes` has
  * never held. Taking the first failure would pass the run and hide the second, so `restoreKnownFailure` comes last in
- * `FAILURE_RULES`. Likewise, `--strict` comes after `fails`, so a note cannot serve as the expected failure, and
- * `applyStrict` never replaces a failure that the run already has.
+ * `FAILURE_RULES`. Likewise, the notes come after `fails`, so a note cannot serve as the expected failure, and
+ * `applyNotes` never replaces a failure that the run already has.
  *
  * A run cannot always be judged alone. If a fault's trigger fires with seed 2 but not with seed 1, the scenario does
  * test that fault, and seed 1's note must not fail it. So `SuiteJudge` holds such notes back until the file's last run,
  * and must get the runs in order. A shard sees only some runs, so `judgeInShard` leaves them to `merge-reports`.
  */
 
-import { english } from '../../base/errors/message.ts';
+import { render } from '../../base/errors/message.ts';
 import type { Failure } from '../../result/failure.ts';
 import type { Note } from '../../result/note.ts';
+import { isLocated, moreSevere } from '../../result/note.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { readNotes, withNotes } from '../../result/stored-notes.ts';
-import { harmPending } from '../../rules/commands/harm-pending.ts';
-import { failingLevel, isAboutAllRuns, type StrictLevel } from '../../rules/levels.ts';
-import { knownBug } from '../../rules/releases/known-bug.ts';
-import { unconfirmedRelease } from '../../rules/releases/unconfirmed-release.ts';
-import type { Rule } from '../../rules/rule.ts';
+import { isHistoryUndecided } from '../../result/verdict.ts';
+import { isAboutAllRuns } from '../../rules/catalogue.ts';
+import { jobRunning } from '../../rules/commands/job-running.ts';
 import { servingUnconfirmed } from '../../rules/vacuous/serving-unconfirmed.ts';
+import { isWaivedEverywhere } from '../../rules/waiver.ts';
 import { blankFailure, blankResult } from '../../scenario/blank.ts';
 import type { DecidingSettings } from '../../scenario/deciding-settings.ts';
 import type { ExpectedFailure } from '../../scenario/fails.ts';
+import { NOT_MODELLED_FAILURE } from '../../scenario/fails.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { watchRulesOf } from '../../scenario/watch-levels.ts';
+import { EXPECTED_FAILURE_WATCH, FULL_WATCH } from '../../scenario/watch-profiles.ts';
 import {
   applyExpectedFailure,
   type FailedSteps,
@@ -58,7 +59,7 @@ import {
 } from './failure-rules.ts';
 import { withNotesOfInvocation } from './invocation-notes.ts';
 import { withKnownBugsNoted } from './known-bugs.ts';
-import { NotesOfFile } from './notes-of-file.ts';
+import { NotesOfFile, withRulings } from './notes-of-file.ts';
 import { withPendingJobsVerified } from './pending-jobs.ts';
 import { SweepChecker } from './sweep-checker.ts';
 import { withUnacceptedReleasesNoted } from './unaccepted-releases.ts';
@@ -99,36 +100,43 @@ export function judgeExecution(
 ): ScenarioResult {
   const expected = result.interrupted ? undefined : fails;
   const { failure, expectedFailure } = applyExpectedFailure(expected, selected, failedIn);
-  return conclude({ ...result, expectedFailure }, { failure });
+  const isUnknown = failure && provesNothing(failure);
+  return conclude(
+    { ...result, expectedFailure },
+    { failure: isUnknown ? { ...failure, isUnknown } : failure },
+  );
 }
 
-/**
- * Returns the scenario with the settings that make a run gather this strict level's evidence. Call it before the run.
- */
-export function preparedForLevel(
-  scenario: ScenarioModel,
-  level: StrictLevel | undefined,
-): ScenarioModel {
-  if (level === undefined) return scenario;
-  const { code } = servingUnconfirmed;
-  const triesAllMoments =
-    level >= failingLevel({ code }) && !scenario.silencedNotes?.includes(code);
-  const watchRules = watchRulesOf(level, scenario.fails !== undefined);
-  return { ...scenario, watchRules, ...(triesAllMoments && { triesAllMoments }) };
+/** Whether the run ended for lack of evidence, and not because something was seen to break. */
+function provesNothing(failure: Failure): boolean {
+  return (
+    failure.by === NOT_MODELLED_FAILURE ||
+    failure.kind === 'undecided' ||
+    isHistoryUndecided(failure)
+  );
+}
+
+/** Returns the scenario with the settings that make a run gather the evidence for its verdict. Call it before the run. */
+export function preparedForVerdict(scenario: ScenarioModel, isStrict: boolean): ScenarioModel {
+  if (!isStrict) return scenario;
+  const watchProfile = scenario.fails ? EXPECTED_FAILURE_WATCH : FULL_WATCH;
+  const triesAllMoments = !isWaivedEverywhere(scenario, servingUnconfirmed.code);
+  return { ...scenario, watchProfile, ...(triesAllMoments && { triesAllMoments }) };
 }
 
 export interface RunCircumstances {
-  /** Undefined if the run is not strict. */
-  readonly strictLevel?: StrictLevel | undefined;
+  readonly isStrict?: boolean;
   /** Whether the scenario also runs with other seeds. */
   readonly isSweep?: boolean;
   /** Whether the user has asked for only the first part of the timeline. */
   readonly isPartial?: boolean;
+  /** Whether the scenario is written in a test, which may assert on the result itself. */
+  readonly isInTest?: boolean;
   /** Whether to spend replays on a note that changes no verdict. */
   readonly isExplained?: boolean;
   /** Whether the result lists the watch that each check got. */
   readonly listsWatches?: boolean;
-  /** Undefined if the run cannot be replayed. Its notes then stand. */
+  /** Undefined if the run cannot be replayed. */
   readonly replay?: Replayer | undefined;
   /** By default, the replays of the watch are made one after another. */
   readonly runAll?: RunAll | undefined;
@@ -139,19 +147,17 @@ export async function settleNotes(
   executed: ScenarioResult & WatchEvidence,
   scenario: ScenarioModel,
   {
-    strictLevel,
+    isStrict = false,
     isSweep = false,
     isPartial = false,
+    isInTest = false,
     isExplained,
     listsWatches,
     replay,
     runAll,
   }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
-  const isStrict = strictLevel !== undefined;
-  const applies = (rule: Rule) => isStrict && failingLevel(rule) <= strictLevel;
-
-  let { watchRecord: _record, syncEffects: _effects, unvariedRestarts = [], ...result } = executed;
+  let { watchRecord, syncEffects: _effects, unvariedRestarts = [], ...result } = executed;
   let { wallTimeMs } = result;
   const timedReplay: Replayer | undefined =
     replay && !result.realProcesses
@@ -162,36 +168,48 @@ export async function settleNotes(
         }
       : undefined;
 
-  if (isStrict && result.passed) {
-    const { notes, watches } = await watchChecks(
-      executed,
-      scenario,
-      strictLevel,
+  // The steps that were left out may be the ones that wait for a background job.
+  if (isPartial)
+    result = withNotes(
+      result,
+      readNotes(result).filter(({ code }) => code !== jobRunning.code),
+    );
+
+  if (isStrict && result.passed && watchRecord) {
+    const watched = await watchChecks(
+      result,
+      watchRecord,
+      preparedForVerdict(scenario, true),
       timedReplay,
       runAll,
     );
-    result = { ...withNotes(result, notes), ...(listsWatches && { watches }) };
-    if (timedReplay && applies(harmPending))
-      result = await withPendingJobsVerified(result, scenario, timedReplay);
+    result = {
+      ...withRulings(result, watched, isSweep),
+      ...(listsWatches && { watches: watched.watches }),
+    };
   }
+  if (isStrict && result.passed && timedReplay)
+    result = await withPendingJobsVerified(result, scenario, timedReplay);
 
   const decisiveSyncs =
     isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];
   result = { ...result, wallTimeMs, ...(decisiveSyncs.length > 0 && { decisiveSyncs }) };
-  // Below that strict level, the run's caveat already reports the known bug.
-  if (applies(knownBug)) result = withKnownBugsNoted(result, scenario);
-  if (applies(unconfirmedRelease)) result = withUnacceptedReleasesNoted(result, scenario);
+  // Otherwise the run's caveats report these.
+  if (isStrict)
+    result = withUnacceptedReleasesNoted(withKnownBugsNoted(result, scenario), scenario);
 
+  const isWhole = isStrict && !isPartial;
   return withNotesOfInvocation(result, scenario, {
     isSweep,
-    isStrict: isStrict && !isPartial,
+    needsChecks: isWhole && !isInTest,
+    needsUsedWaivers: isWhole && result.passed,
     unvariedRestarts,
   });
 }
 
 export interface RunPlace {
-  /** Undefined if the run is not strict. */
-  readonly strictLevel: StrictLevel | undefined;
+  /** Undefined for a stored report that does not say. Its verdict then stands. */
+  readonly isStrict: boolean | undefined;
   /** The seeds of the scenario's sweep. Empty if its runs are independent. */
   readonly seeds: readonly number[];
   readonly isLastSeed: boolean;
@@ -202,12 +220,12 @@ export interface RunPlace {
 export function placeOfRun(
   runs: readonly { readonly scenario: ScenarioModel }[],
   at: number,
-  { strictLevel, seeds = [] }: Pick<DecidingSettings, 'strictLevel' | 'seeds'>,
+  { isStrict, seeds = [] }: Pick<DecidingSettings, 'isStrict' | 'seeds'>,
 ): RunPlace {
   const { scenario } = runs[at]!;
   const next = runs[at + 1]?.scenario;
   const isLastOfFile = next?.file !== scenario.file;
-  return { strictLevel, seeds, isLastSeed: next !== scenario, isLastOfFile };
+  return { isStrict, seeds, isLastSeed: next !== scenario, isLastOfFile };
 }
 
 /** Gives each run its last verdict. */
@@ -220,15 +238,15 @@ export class SuiteJudge {
 
   /** Must be called in the order of the runs. */
   judge(report: ScenarioReport, place: RunPlace): ScenarioReport {
-    if (this.isShard) return judgeInShard(report, place);
-    const noted = this.notes.settle(report, place.isLastOfFile);
-    const strict = place.strictLevel ? applyStrict(noted, place.strictLevel) : noted;
-    return this.applySweep(strict, place);
+    const marked = { ...report, isStrict: place.isStrict };
+    if (this.isShard) return judgeInShard(marked, place);
+
+    const noted = this.notes.settle(marked, place.isLastOfFile);
+    return this.applySweep(place.isStrict ? applyNotes(noted) : noted, place);
   }
 
-  private applySweep(report: ScenarioReport, place: RunPlace): ScenarioReport {
-    const { seeds, isLastSeed, strictLevel } = place;
-    this.sweep ??= new SweepChecker(seeds, strictLevel);
+  private applySweep(report: ScenarioReport, { seeds, isLastSeed }: RunPlace): ScenarioReport {
+    this.sweep ??= new SweepChecker(seeds);
     const sweepVerdict = this.sweep.check(report, isLastSeed);
     if (isLastSeed) this.sweep = undefined;
     if (sweepVerdict) return conclude({ ...report, ...sweepVerdict });
@@ -237,25 +255,41 @@ export class SuiteJudge {
   }
 }
 
-function judgeInShard(report: ScenarioReport, { strictLevel, seeds }: RunPlace): ScenarioReport {
-  if (!strictLevel) return report;
+function judgeInShard(report: ScenarioReport, { isStrict, seeds }: RunPlace): ScenarioReport {
+  if (!isStrict) return report;
   const isAlone = seeds.length < 2 && Object.keys(report.cell).length === 0;
-  const marked = { ...report, isStrict: true, strictLevel };
-  return applyStrict(marked, strictLevel, ({ code }) => isAlone || !isAboutAllRuns(code));
+  return applyNotes(report, ({ code }) => isAlone || !isAboutAllRuns(code));
 }
 
-/** Turns the first note that `counts`, and that fails at this level, into the failure of a run that has passed. */
-export function applyStrict<R extends ScenarioResult>(
+/**
+ * Turns the most severe note that `counts` into the failure of a run that has passed. A failure that the run already
+ * has stays, but becomes unknown if a note may explain it.
+ */
+export function applyNotes<R extends ScenarioResult>(
   result: R,
-  level: StrictLevel = 1,
   counts: (note: Note) => boolean = () => true,
 ): R {
-  const note = readNotes(result).find((note) => failingLevel(note) <= level && counts(note));
-  if (!result.passed || !note?.at) return result;
+  const notes = readNotes(result).filter(isLocated).filter(counts);
+  const { failure } = result;
+  if (
+    failure?.exit === 1 &&
+    failure.kind !== 'strict' &&
+    notes.some(({ mayCauseFailure }) => mayCauseFailure)
+  )
+    return { ...result, failure: { ...failure, isUnknown: true } };
 
-  const message = `strict rule ${note.rule}: ${english(note.message)}`;
-  const failure = blankFailure({ kind: 'strict', by: note.code, message, at: note.at });
+  const deciding = notes.filter(({ effect }) => effect !== 'informs');
+  if (!result.passed || deciding.length === 0) return result;
+
+  const { code, effect, message, hint, at } = deciding.reduce(moreSevere);
+  const blank = blankFailure({ kind: 'strict', by: code, message: '', at });
   return conclude(result, {
-    failure: { ...failure, atMs: result.virtualTimeMs, hint: note.hint && english(note.hint) },
+    failure: {
+      ...blank,
+      ...render({ message, hint }),
+      remark: code,
+      atMs: result.virtualTimeMs,
+      ...(effect === 'doubts' && { isUnknown: true }),
+    },
   });
 }

@@ -5,15 +5,18 @@
  * record, but runs nothing itself. Where the record is not enough, it asks for replays, called experiments.
  */
 
-import type { Note } from '../../result/note.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { readNotes } from '../../result/stored-notes.ts';
-import type { CheckWatch } from '../../result/watches.ts';
-import type { StrictLevel } from '../../rules/levels.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { Experiment, WatchEvidence } from '../../timeline/watch/experiment.ts';
+import type { Experiment } from '../../timeline/watch/experiment.ts';
 import type { MadeExperiment } from '../../timeline/watch/judge/inquiry.ts';
-import { judgeWatches, type RecordedRun } from '../../timeline/watch/judge/judge.ts';
+import {
+  type Judgement,
+  judgeWatches,
+  type RecordedRun,
+} from '../../timeline/watch/judge/judge.ts';
+import type { WatchNotes } from '../../timeline/watch/judge/notes.ts';
+import type { WatchRecord } from '../../timeline/watch/record.ts';
 import type { Replayer } from '../replay/replay.ts';
 
 /** Stands in for the result of a replay that ended without one. */
@@ -29,23 +32,18 @@ const inTurn: RunAll = async (tasks) => {
 };
 
 export async function watchChecks(
-  result: ScenarioResult & WatchEvidence,
-  { fails, silencedNotes = [] }: ScenarioModel,
-  level: StrictLevel,
+  result: ScenarioResult,
+  record: WatchRecord,
+  { watchProfile, waivers }: ScenarioModel,
   replay: Replayer | undefined,
   runAll: RunAll = inTurn,
-): Promise<{ notes: readonly Note[]; watches: readonly CheckWatch[] }> {
-  const { watchRecord: record, realProcesses } = result;
-  const notes = readNotes(result);
-  if (!record) return { notes, watches: [] };
-
-  const unreplayable = realProcesses ? 'real-processes' : 'unavailable';
+): Promise<Extract<Judgement, WatchNotes>> {
+  const unreplayable = result.realProcesses ? 'real-processes' : 'unavailable';
   const run: RecordedRun = {
     record,
-    level,
-    notes,
-    silencedNotes,
-    expectsFailure: fails !== undefined,
+    profile: watchProfile!,
+    notes: readNotes(result),
+    waivers,
     replays: replay ? 'possible' : unreplayable,
   };
 

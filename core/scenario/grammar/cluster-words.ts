@@ -46,7 +46,7 @@ export const CLUSTER_KEYWORDS = {
   },
   'accepted-releases': {
     about:
-      'Releases on which a run may pass strict level 5, although their simulation was never compared with the real software',
+      'Releases on which a run may pass, although their simulation was never compared with the real software',
     takes: 'texts',
     example: 'accepted-releases: [zookeeper=3.7.2]',
   },
@@ -139,7 +139,7 @@ export const CLUSTER_KEYWORDS = {
     example: 'stages: { loaded: { from: running, steps: [{ wait: 1s }] } }',
   },
   without: {
-    about: 'Warnings to suppress for this cluster, each with a reason',
+    about: 'Warnings to suppress and notes to waive for this cluster, each with a reason',
     takes: 'unwarned',
     example:
       'without: [{ warning: conf/deprecated, because: the old names are what is to be shown }]',

@@ -117,7 +117,7 @@ export const SCENARIO_KEYWORDS = {
   },
   without: {
     about:
-      "Invariants to disable, each with a reason. `zookeeper/*` matches all of that plugin's invariants",
+      "Invariants to disable and notes to waive, each with a reason. `zookeeper/*` matches all of that plugin's invariants",
     takes: 'exceptions',
     example: 'without: { invariant: zookeeper/agreement, because: the test breaks it }',
   },

@@ -40,6 +40,7 @@ export type ValueShape =
   | 'workloads'
   | 'exceptions'
   | 'unwarned'
+  | 'waivers'
   | 'unknowns'
   | 'standIns'
   | 'nemesis'

@@ -15,7 +15,7 @@ import {
 } from '../../plugin/values/json-schema.ts';
 import type { Options } from '../../plugin/values/type.ts';
 import { t } from '../../plugin/values/types.ts';
-import { CHECK_NOTE_CODES } from '../../rules/levels.ts';
+import { RULES } from '../../rules/catalogue.ts';
 import { unknownForAWhile } from '../../rules/vacuous/unknown.ts';
 import { COMBINATOR_KEYWORDS } from '../grammar/value-words.ts';
 import { WHENEVER_KEYWORDS } from '../validate/whenever.ts';
@@ -44,8 +44,8 @@ import { measureSchema } from './workloads.ts';
 
 const COMBINATORS = Object.keys(COMBINATOR_KEYWORDS) as (keyof typeof COMBINATOR_KEYWORDS)[];
 
-/** The `without` key, which every check accepts. An "excuse" is one of its entries, and turns off a note. */
-const WITHOUT_PROPERTY = { without: schemaRef('excuses') };
+/** The `without` key, which every check accepts. */
+const WITHOUT_PROPERTY = { without: schemaRef('waivers') };
 
 export function checkDefinitions(registry: Registry): Record<string, JsonSchema> {
   const definitions: Record<string, JsonSchema> = {
@@ -61,13 +61,13 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
     check: checkSchema(checkSubjects(registry), checkName),
     'named-check': checkSchema(checkSubjects(registry), namedCheckName),
     whenever: wheneverSchema(),
-    excuses: withDescription(
-      exemptionsSchema('warning', 'excuse'),
-      'Notes to turn off for this check, each with the reason',
+    waivers: withDescription(
+      exemptionsSchema('warning', 'waiver'),
+      'Notes to waive, each with the reason',
     ),
-    excuse: exemptionSchema(
+    waiver: exemptionSchema(
       'warning',
-      choiceSchema([...CHECK_NOTE_CODES], [], 'No such note.'),
+      choiceSchema(Object.keys(RULES), [], 'No such note.'),
       unknownForAWhile.code,
     ),
     'check-without-subject': missingSubjectSchema(registry),

@@ -15,7 +15,7 @@ import {
   TEXT_LIST_SCHEMA,
   TEXT_SCHEMA,
 } from '../../plugin/values/json-schema.ts';
-import { WARNINGS_AND_NOTES } from '../../rules/levels.ts';
+import { WARNINGS_AND_NOTES } from '../../rules/catalogue.ts';
 import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
 import { REMOVED } from '../validate/host-layers.ts';

@@ -56,7 +56,11 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
       },
     },
     exceptions: exemptionsSchema('invariant', 'exception'),
-    exception: exemptionSchema('invariant', invariantSchema(registry), 'zookeeper/agreement'),
+    exception: ifThenElse(
+      { type: 'object', required: ['warning'] },
+      schemaRef('waiver'),
+      exemptionSchema('invariant', invariantSchema(registry), 'zookeeper/agreement'),
+    ),
     nemesis: nemesisSchema(),
     fails: failsSchema(registry),
   };

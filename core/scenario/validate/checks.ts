@@ -13,21 +13,13 @@ import { defaultedOptions, readOptions } from '../../plugin/values/options.ts';
 import { reportEmpty } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
-import { CHECK_NOTE_CODES } from '../../rules/levels.ts';
-import { unknownForAWhile } from '../../rules/vacuous/unknown.ts';
 import { belongsUnder, checkOptionHint, tooDeepHint } from '../grammar/step-levels.ts';
 import type { Check } from '../step-parts.ts';
 import { checkFilter } from './event-filters.ts';
 import { measureOptions } from './measure.ts';
 import type { Scope } from './scope.ts';
-import {
-  asList,
-  entryOf,
-  expectMap,
-  formatOneLine,
-  readExemptions,
-  unknownWarningHint,
-} from './shape.ts';
+import { asList, entryOf, expectMap, formatOneLine } from './shape.ts';
+import { readWaivers } from './waivers.ts';
 
 const COMBINATORS = ['not', 'any', 'all'] as const;
 
@@ -39,30 +31,18 @@ export function readChecks(node: SourceNode, scope: Scope): Check[] {
   return asList(node).flatMap((item) => {
     const wanted = msg`[check-count-leader] a check, such as \`{ count: leader Role, is: 1 }\``;
     const map = expectMap(item, 'this', scope, wanted);
-    return (map && readExcusedCheck(map, scope)) ?? [];
+    return (map && readCheckWithWaivers(map, scope)) ?? [];
   });
 }
 
 /** Reads a check with its `without`, unless that is an option of a plugin's check. */
-function readExcusedCheck(map: MapNode, scope: Scope): Check | undefined {
+function readCheckWithWaivers(map: MapNode, scope: Scope): Check | undefined {
   const subjectOptions = scope.registry.expectations.get(map.entries[0]?.key ?? '')?.definition
     .options;
   if (!entryOf(map, 'without') || subjectOptions?.without) return readCheck(map, scope);
-  const excused = readExemptions(map, 'warning', unknownForAWhile.code, scope).flatMap(
-    ({ name }) => {
-      if (CHECK_NOTE_CODES.includes(name.text)) return name.text;
-      const hint = unknownWarningHint(name.text, CHECK_NOTE_CODES);
-      return scope.report('cluster/unknown-warning', { name: name.text }, name.at, hint) ?? [];
-    },
-  );
-  const entries = map.entries.filter(({ key }) => key !== 'without');
-  const check = scope.withoutNotes(excused, () => readCheck({ ...map, entries }, scope));
-  return check && excuse(check, excused);
-}
 
-function excuse(check: Check, codes: readonly string[]): Check {
-  if (check.kind === 'check') return { ...check, excused: [...(check.excused ?? []), ...codes] };
-  return { ...check, checks: check.checks.map((inner) => excuse(inner, codes)) };
+  scope.waiveForCheck(readWaivers(map, scope), map);
+  return readCheck({ ...map, entries: map.entries.filter(({ key }) => key !== 'without') }, scope);
 }
 
 /**
@@ -208,7 +188,7 @@ function combine(
     scope.report('language/unknown-key', { key, where: `\`${kind}\`` }, keyAt, hint);
   }
 
-  const read = () => readChecks(subject.value, scope);
+  const read = () => scope.ownedBy(subject.keyAt, () => readChecks(subject.value, scope));
   // Allow captures only under `all`: the other combinators do not guarantee that every nested check held.
   const checks = kind === 'all' ? read() : scope.withoutCaptures(read);
   if (checks.length === 0 || optionEntries.length > 0) return undefined;

@@ -4,11 +4,10 @@ import { msg } from '../../base/errors/message.ts';
 import { uniqueBy } from '../../base/util/lists.ts';
 import { readSelector } from '../../plugin/matchers/selector.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
-import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
+import type { MapNode, Problem, SourceNode, Span } from '../../plugin/values/source.ts';
 import type { ClusterWarning } from '../../result/failure.ts';
 import type { LocatedNote } from '../../result/note.ts';
 import { noteFromProblem } from '../../result/stored-notes.ts';
-import { isAboutCheck } from '../../rules/levels.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import type { Param } from '../expand/params.ts';
 import { otherLevelHint } from '../grammar/file-levels.ts';
@@ -22,7 +21,7 @@ import { type FailsSource, readFails } from './fails.ts';
 import { readNemesis } from './nemesis.ts';
 import { Scope } from './scope.ts';
 import type { ScopeContext, StepSources } from './scope-context.ts';
-import { checkKeys, entryOf, expandNamePattern, readExemptions } from './shape.ts';
+import { checkKeys, entryOf, expandNamePattern, itemsAt, readExemptions } from './shape.ts';
 import { observeSingleBraces } from './single-braces.ts';
 import {
   defaultStage,
@@ -35,6 +34,7 @@ import {
 import { readSteps } from './steps.ts';
 import { SURPRISES } from './surprises.ts';
 import { observeMatrix, observeParams } from './unused-values.ts';
+import { readWaivers } from './waivers.ts';
 import { readWorkloads } from './workloads.ts';
 import { listWrittenKeys } from './written-keys.ts';
 
@@ -68,6 +68,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const { model: cluster, registry, stages, tooLarge } = source.cluster;
 
   const notes: LocatedNote[] = [];
+  const waivers = [...source.cluster.waivers];
   const files = new Map([[file, unexpanded]]);
   const use: ScopeContext['use'] = (...args) => {
     const used = source.use(...args);
@@ -79,6 +80,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     use,
     written,
     notes,
+    waivers,
     chain: [file],
     outerKeyHint: (key) => otherLevelHint(key, 'step'),
   });
@@ -108,7 +110,8 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const sometimes = read('sometimes') ?? [];
   const timelineEntry = entryOf(root, 'timeline');
   const timeline = timelineEntry ? readSteps(timelineEntry.value, scope, '`timeline`') : [];
-  const without = readDisabledInvariants(root, scope);
+  const without = readDisabledInvariants(selectExemptions(root, { areWaivers: false }), scope);
+  waivers.push(...readWaivers(selectExemptions(root, { areWaivers: true }), scope));
   checkExercise(root, timeline, scope);
 
   const eventually = read('eventually') ?? [];
@@ -118,7 +121,6 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const givenAt = ({ name, at }: Param) => (source.given.has(name) ? at : undefined);
   observeParams(unexpanded, source.params, givenAt, scope);
   const clusterWarnings = listAdvice(source.cluster);
-  const silencedNotes = [...source.cluster.without].filter((code) => isAboutCheck(code));
 
   return {
     file,
@@ -152,16 +154,21 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     exercise: read('exercise'),
     fails: readFails({ root, steps: timeline, eventually, without, cell, axes }, scope),
     ...(notes.length > 0 && { notes }),
-    ...(silencedNotes.length > 0 && { silencedNotes }),
+    ...(waivers.length > 0 && { waivers }),
   };
 }
 
 /** These warnings count only after the built-in `running` stage. Otherwise the timeline may set up the daemons itself. */
-function listSurprises({ stages, warnings }: LoadedCluster, start: string): Problem[] {
+function listSurprises(
+  { stages, warnings, waivedWarnings }: LoadedCluster,
+  start: string,
+): Problem[] {
   const usesBuiltInStart = stagePath(start, stages)?.some(
     ({ name, at }) => name === 'running' && !at,
   );
-  return usesBuiltInStart ? warnings.filter(({ code }) => SURPRISES.includes(code)) : [];
+  return usesBuiltInStart
+    ? [...warnings, ...waivedWarnings].filter(({ code }) => SURPRISES.includes(code))
+    : [];
 }
 
 /** Validates parameters of type `selector`. Unlike other parameters, they need the cluster's hosts. */
@@ -198,6 +205,17 @@ function readUptime(
   return setting?.overrides
     ? setting.range
     : (writtenUptime ?? cluster.model.uptime ?? setting?.range);
+}
+
+/** The scenario with one kind of the entries of its `without`: those with `warning`, or those with `invariant`. */
+function selectExemptions(root: MapNode, { areWaivers }: { areWaivers: boolean }): MapNode {
+  const isWaiver = (item: SourceNode) =>
+    item.kind === 'map' && entryOf(item, 'warning') !== undefined;
+  const items = itemsAt(root, 'without').filter((item) => isWaiver(item) === areWaivers);
+  return {
+    ...root,
+    entries: [{ key: 'without', keyAt: root.at, value: { kind: 'list', items, at: root.at } }],
+  };
 }
 
 function readDisabledInvariants(root: MapNode, scope: Scope): ScenarioModel['without'] {

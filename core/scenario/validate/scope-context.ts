@@ -7,6 +7,7 @@ import type { Selector } from '../../plugin/matchers/selector.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
 import type { LocatedNote } from '../../result/note.ts';
+import type { Waiver } from '../../rules/waiver.ts';
 import type { StepBase } from '../step-parts.ts';
 
 /** A named terminal. `host` is undefined if the step that opened the terminal was invalid. */
@@ -42,6 +43,7 @@ export interface ScopeContext {
   readonly budget: { steps: number };
   readonly written: StepSources;
   readonly notes: LocatedNote[];
+  readonly waivers: Waiver[];
   /** The open terminals. All scopes share this map, since a terminal outlives the branch that opened it. */
   readonly terminals: Map<string, OpenTerminal>;
   readonly workloads: Map<string, WorkloadDefinition>;
@@ -58,6 +60,7 @@ export function emptyScopeContext(): ScopeContext {
     budget: { steps: SIZE_LIMITS.steps.most },
     written: new Map(),
     notes: [],
+    waivers: [],
     terminals: new Map(),
     workloads: new Map(),
   };

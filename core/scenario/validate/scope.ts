@@ -24,8 +24,10 @@ import { problem, reportWrongShape } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/values/source.ts';
 import type { BoundKind, ReadContext } from '../../plugin/values/types.ts';
 import { notesOn } from '../../rules/judge.ts';
+import type { Waiver } from '../../rules/waiver.ts';
 import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import type { ClusterModel } from '../cluster-model.ts';
+import { allSteps, type Step } from '../model.ts';
 import type { StepBase, Titled } from '../step-parts.ts';
 import { type StepTitle, stepTitle } from '../step-title.ts';
 import {
@@ -35,6 +37,7 @@ import {
   type StepsFile,
 } from './scope-context.ts';
 import { asList, checkName, entryOf, formatOneLine, reportNameTaken } from './shape.ts';
+import { placesIn } from './waivers.ts';
 
 export class Scope implements ReadContext {
   readonly hosts: readonly string[];
@@ -50,6 +53,7 @@ export class Scope implements ReadContext {
   readonly #usedTerminals = new Map<string, Span>();
   #allowsCaptures = true;
   #enclosing: Enclosing | undefined;
+  #owners: readonly Span[] = [];
   /** Names that are bound elsewhere but not available here, with the reason. */
   #outOfScope = new Map<string, Text>();
 
@@ -111,13 +115,36 @@ export class Scope implements ReadContext {
     this.context.notes.push(...notesOn(observation, { title: formatOneLine(node), at: node.at }));
   }
 
-  /** Calls `read`, and drops the notes with these codes that it gives. */
-  withoutNotes<T>(codes: readonly string[], read: () => T): T {
+  /** Calls `read`, and drops the notes with this code that it gives. */
+  withoutNotes<T>(code: string, read: () => T): T {
     const { notes } = this.context;
     const before = notes.length;
     const value = read();
-    notes.push(...notes.splice(before).filter(({ code }) => !codes.includes(code)));
+    notes.push(...notes.splice(before).filter((note) => note.code !== code));
     return value;
+  }
+
+  /** Calls `read` for the checks of a step, a rule or a combinator. A note about such a check may be shown at `owner`. */
+  ownedBy<T>(owner: Span, read: () => T, { isStep = false } = {}): T {
+    const before = this.#owners;
+    this.#owners = [...(isStep ? [] : before), { ...owner, length: 1 }];
+    const value = read();
+    this.#owners = before;
+    return value;
+  }
+
+  waiveForCheck(waivers: readonly Waiver[], check: MapNode): void {
+    this.#waive(waivers, [...placesIn(check), ...this.#owners]);
+  }
+
+  /** Also covers the steps that the step has included from other files. */
+  waiveForStep(waivers: readonly Waiver[], step: Step): void {
+    const sources = allSteps([step]).flatMap((inner) => this.context.written.get(inner) ?? []);
+    this.#waive(waivers, sources.flatMap(placesIn));
+  }
+
+  #waive(waivers: readonly Waiver[], covers: readonly Span[]): void {
+    this.context.waivers.push(...waivers.map((waiver) => ({ ...waiver, covers })));
   }
 
   absent(name: string): Text | undefined {

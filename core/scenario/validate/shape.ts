@@ -1,7 +1,7 @@
 /** Helpers for reading YAML nodes, shared by the validators of scenarios and clusters. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { didYouMean, unknownNameHint } from '../../plugin/values/names.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
 import {
   formatList,
   type ProblemSink,
@@ -15,7 +15,6 @@ import type {
   SourceNode,
   Span,
 } from '../../plugin/values/source.ts';
-import { codeOfRule } from '../../rules/levels.ts';
 
 export function entryOf(map: MapNode, key: string): MapEntry | undefined {
   return map.entries.find((entry) => entry.key === key);
@@ -109,13 +108,7 @@ export function readExemptions(
   return itemsAt(root, listKey).flatMap((item) => {
     const map = expectMap(item, where, reporter, wanted);
     if (!map) return [];
-    const isMisplacedWarning = name === 'invariant' && entryOf(map, 'warning') !== undefined;
-    checkKeys(map, [name, 'because'], where, reporter, (key) =>
-      key === 'warning'
-        ? msg`[warning-belongs-to-cluster] to turn off a warning or note, put \`without\` under \`cluster\`, or on one check`
-        : undefined,
-    );
-    if (isMisplacedWarning) return [];
+    checkKeys(map, [name, 'because'], where, reporter);
 
     const requiredScalar = (key: string, sample: string) => {
       if (entryOf(map, key)) return scalarsAt(map, key, reporter)[0];
@@ -127,14 +120,6 @@ export function readExemptions(
     ];
     return named && because ? [{ name: named, because: because.text }] : [];
   });
-}
-
-/** A note shows its rule, such as `check/too-soon:across-lists`, but `without` takes only the code before the colon. */
-export function unknownWarningHint(name: string, codes: readonly string[]): Text {
-  const code = codeOfRule(name);
-  return codes.includes(code)
-    ? msg`[write] write \`${code}\``
-    : unknownNameHint(name, codes, 'warnings');
 }
 
 /** Expands an entry of `without`: `zookeeper/*` matches all names of that plugin. */

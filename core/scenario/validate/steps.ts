@@ -24,6 +24,7 @@ import {
 import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
 import { isLoop, type RawStep, readLoop } from './step-loop.ts';
+import { readWaivers } from './waivers.ts';
 
 const KEY_WITHOUT_SPACE = /^([a-z]+):(\S.*)$/;
 
@@ -102,14 +103,19 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
   // Read `lesson` last, since its checks can use the names that the step binds.
   const lesson = readKeyword(COMMON_STEP_KEYS, 'lesson', map, scope);
   const step = parsed && lesson ? { ...parsed, lesson } : parsed;
-  if (step) scope.recordSource(step, map);
+  const waivers = faultOptions(verb, scope)?.includes('without') ? [] : readWaivers(map, scope);
+  if (!step) return undefined;
+
+  scope.recordSource(step, map);
+  if (waivers.length > 0) scope.waiveForStep(waivers, step);
   return hasUnknownKeys ? undefined : step;
 }
 
 function readVerb(step: RawStep, scope: Scope): Step | undefined {
   const { key } = step.verb;
   const siblings = Object.keys(verbModifiers(key as Verb));
-  return scope.inside({ key, siblings }, () => readValues(step, scope));
+  const read = () => scope.inside({ key, siblings }, () => readValues(step, scope));
+  return scope.ownedBy(step.base.at, read, { isStep: true });
 }
 
 function readValues({ verb, map, base }: RawStep, scope: Scope): Step | undefined {
@@ -270,7 +276,7 @@ function checkCombinations(
 
 function readBase(verb: MapEntry, map: MapNode, scope: Scope): StepBase {
   const isGroup = verbDefinition(verb.key as Verb).takes === 'steps';
-  const { lesson: _, ...keywords } = COMMON_STEP_KEYS;
+  const { lesson: _, without: __, ...keywords } = COMMON_STEP_KEYS;
   const { at: notBefore, shows = [], ...common } = readKeywords(keywords, map, scope);
   return {
     at: verb.keyAt,

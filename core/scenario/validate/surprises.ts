@@ -11,7 +11,7 @@ import { isClusterName, NAME_PREFIX } from '../named-clusters.ts';
 import type { ConfOrigins } from './origins.ts';
 import { warningsOn } from './rule-warnings.ts';
 
-/** The warnings for which `--strict` fails a scenario. */
+/** The warnings that keep a scenario from passing. */
 export const SURPRISES: readonly string[] = [noDaemon.code, addedVoter.code];
 
 /** Whether the plugin writes keys from the roles. Its system is then meant to run from the start. */

@@ -3,18 +3,22 @@
 import type { Advice } from '../../plugin/declarations/advice.ts';
 import type { ClusterPlan } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import { unknownNameHint } from '../../plugin/values/names.ts';
 import { type ProblemSink, report, warning } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
-import { WARNINGS_AND_NOTES } from '../../rules/levels.ts';
+import { RULES, WARNINGS_AND_NOTES } from '../../rules/catalogue.ts';
+import type { Waiver } from '../../rules/waiver.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
 import { type ConfOrigins, WHOLE_FILE } from './origins.ts';
 import { findPortConflicts } from './ports.ts';
-import { entryOf, expandNamePattern, readExemptions, unknownWarningHint } from './shape.ts';
+import { entryOf, expandNamePattern, readExemptions } from './shape.ts';
 
 export class Warnings implements ConfReporter {
   /** The warnings that the cluster disables. */
   readonly without: Set<string>;
+  /** Those of them that are notes. */
+  readonly waivers: readonly Waiver[];
   /** The collected warnings, keyed by location and text so that a file shared by several hosts warns only once. */
   readonly #found = new Map<string, Problem>();
 
@@ -23,11 +27,17 @@ export class Warnings implements ConfReporter {
     private readonly registry: Registry,
     private readonly reporter: ProblemSink,
   ) {
-    this.without = new Set(this.#readWithout());
+    const entries = this.#readWithout();
+    this.without = new Set(entries.map(({ code }) => code));
+    this.waivers = entries.filter(({ code }) => Object.hasOwn(RULES, code));
   }
 
   get found(): readonly Problem[] {
-    return [...this.#found.values()];
+    return [...this.#found.values()].filter(({ code }) => !this.without.has(code));
+  }
+
+  get waived(): readonly Problem[] {
+    return [...this.#found.values()].filter(({ code }) => this.without.has(code));
   }
 
   problem(problem: Problem): void {
@@ -35,7 +45,6 @@ export class Warnings implements ConfReporter {
   }
 
   warning(problem: Problem): void {
-    if (this.without.has(problem.code)) return;
     const { file, line, column } = problem.at;
     this.#found.set([problem.code, file, line, column, problem.message].join(' '), problem);
   }
@@ -83,14 +92,16 @@ export class Warnings implements ConfReporter {
     return at?.line === undefined ? whole.at : (whole.placeAt?.(at.line) ?? whole.at);
   }
 
-  #readWithout(): string[] {
+  #readWithout(): Waiver[] {
     const names = [...Object.keys(WARNINGS_AND_NOTES), ...this.registry.advice.keys()];
-    return readExemptions(this.root, 'warning', 'conf/deprecated', this).flatMap(({ name }) => {
-      const matching = expandNamePattern(name.text, names);
-      if (matching.length > 0) return matching;
-      const hint = unknownWarningHint(name.text, names);
-      report(this, 'cluster/unknown-warning', { name: name.text }, name.at, hint);
-      return [];
-    });
+    return readExemptions(this.root, 'warning', 'conf/deprecated', this).flatMap(
+      ({ name, because }) => {
+        const matching = expandNamePattern(name.text, names);
+        if (matching.length > 0) return matching.map((code) => ({ code, because, at: name.at }));
+        const hint = unknownNameHint(name.text, names, 'warnings');
+        report(this, 'cluster/unknown-warning', { name: name.text }, name.at, hint);
+        return [];
+      },
+    );
   }
 }

@@ -59,7 +59,9 @@ function readRule(node: SourceNode, scope: Scope): Whenever | undefined {
     when,
     then: answer,
     within,
-  } = scope.inside(rule, () => readKeywords(WHENEVER_KEYWORDS, map, scope));
+  } = scope.inside(rule, () =>
+    scope.ownedBy(map.at, () => readKeywords(WHENEVER_KEYWORDS, map, scope)),
+  );
   if (!when?.length || !answer?.length || !within) return undefined;
 
   const title = `whenever: ${formatOneLine(entryOf(map, 'when')!.value)}`;

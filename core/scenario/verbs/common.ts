@@ -41,6 +41,11 @@ export const COMMON_STEP_KEYS = {
     takes: textList,
     example: 'shows: [A20, A23]',
   },
+  without: {
+    about: 'Waives notes about this step, each with a reason',
+    takes: 'waivers' as const,
+    example: 'without: { warning: check/temporary-result, because: safe mode is meant to end }',
+  },
   skip: {
     about: 'Skips the step, and gives the reason',
     takes: skipReason,

@@ -20,7 +20,7 @@ import { readStepHost } from './place.ts';
  */
 const fileText: ValueType<string> = {
   ...t.text(),
-  read: (node, scope) => scope.withoutNotes([missingDollar.code], () => t.text().read(node, scope)),
+  read: (node, scope) => scope.withoutNotes(missingDollar.code, () => t.text().read(node, scope)),
 };
 
 export const write = defineVerb({

@@ -10,7 +10,6 @@
 
 import { messageAt, render } from '../../base/errors/message.ts';
 import type { Observation } from '../../base/observation.ts';
-import { unique } from '../../base/util/lists.ts';
 import { every, not, some, type Truth } from '../../base/util/truth.ts';
 import type {
   BoundValues,
@@ -60,12 +59,10 @@ interface PreparedCheck {
   readonly reads: Readonly<Record<'verdict' | 'further', Reads>>;
 }
 
-/** What a check has observed about its own verdict, with the rule and the lowest level that would reject it. */
+/** What a check has observed about its own verdict. */
 export interface CheckDoubt {
   readonly check: Leaf;
   readonly observation: Observation;
-  readonly rule: string | undefined;
-  readonly level: number;
 }
 
 export interface CheckRunOptions {
@@ -85,7 +82,7 @@ const COMBINATORS = {
 
 type CheckContext = Pick<
   RunContext,
-  'registry' | 'view' | 'judge' | 'observe' | 'namedSubjects' | 'clientEvidence'
+  'registry' | 'view' | 'observe' | 'namedSubjects' | 'clientEvidence'
 > & {
   readonly probes: Pick<ProbeMonitor, 'ask' | 'forget'>;
 };
@@ -287,35 +284,20 @@ export class CheckRun {
   }
 
   /**
-   * Returns the first check whose last verdict is probably not what its author meant (it has a `doubt`), provided that
-   * the intended readings would change the combined verdict.
+   * The checks whose last verdict is probably not what their author meant (they have a `doubt`), provided that the
+   * intended readings together would change the combined verdict. In `any: [a, b]`, a doubt about `a` thus does not
+   * count while `b` clearly holds.
    */
-  get doubt(): CheckDoubt | undefined {
-    const doubts = [...this.prepared].flatMap(([check, { verdict }]) => {
-      if (!verdict?.doubt) return [];
-
-      const { observation } = verdict.doubt;
-      return { check, observation, ...this.context.judge.rate(observation) };
-    });
-
-    // Try the lowest strict level first, so that a rule of a higher level cannot change what a lower level reports.
-    for (const level of unique(doubts.map((doubt) => doubt.level)).sort((a, b) => a - b)) {
-      const counted = doubts.filter((doubt) => doubt.level <= level);
-      if (this.changesVerdict(counted)) return counted[0];
-    }
-    return undefined;
-  }
-
-  /**
-   * Gives all these leaves their intended value at once. In `any: [a, b]`, a doubt about `a` thus does not count while
-   * `b` clearly holds.
-   */
-  private changesVerdict(doubts: readonly CheckDoubt[]): boolean {
-    const doubted = doubts.map(({ check }) => this.prepared.get(check));
-    const intendedTruth = this.truthWith((leaf) =>
-      doubted.includes(leaf) ? leaf.verdict!.doubt!.meant : leaf.verdict!.holds,
+  get doubts(): CheckDoubt[] {
+    const doubts = [...this.prepared].flatMap(([check, { verdict }]) =>
+      verdict?.doubt && verdict.doubt.meant !== verdict.holds
+        ? { check, observation: verdict.doubt.observation }
+        : [],
     );
-    return intendedTruth !== this.combinedVerdict?.holds;
+    if (doubts.length === 0) return doubts;
+
+    const intendedTruth = this.truthWith(({ verdict }) => verdict!.doubt?.meant ?? verdict!.holds);
+    return intendedTruth === this.combinedVerdict?.holds ? [] : doubts;
   }
 
   /** The values that `<… as name>` has matched. */
@@ -419,7 +401,7 @@ export class CheckRun {
       selection.kind === 'random-choice'
         ? { ...selection, isMonitored }
         : { ...selection, followsCluster: this.follows };
-    this.context.observe(observation, leaf, [leaf]);
+    this.context.observe(observation, leaf);
   }
 
   /** The verdict of one of the checks in the last evaluation. */

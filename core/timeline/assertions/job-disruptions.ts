@@ -19,8 +19,8 @@ import type { StepScope } from '../step-scope.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { BackgroundJobs } from '../view/background-jobs.ts';
 import { ifSelected } from '../view/selection.ts';
-import { SIGNAL_STATUSES } from './action-log.ts';
 import { Monitor } from './monitor.ts';
+import { SIGNAL_STATUSES } from './signal-events.ts';
 import { isAction } from './step-order.ts';
 
 /** A replay waits at most this long for a sleeping job. */

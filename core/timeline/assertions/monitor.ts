@@ -24,7 +24,7 @@ import { always, never, sometimes, type Throughout } from '../temporal/throughou
 import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
-import { observeDoubt, observeMonitored } from './signal-observations.ts';
+import { observeDoubts, observeMonitored } from './signal-observations.ts';
 import { SignalRecording } from './signal-recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
 import { type MonitorContext, WheneverMonitor } from './whenever.ts';
@@ -207,7 +207,7 @@ export class Monitor {
     if (word === 'sometimes') {
       const seenAt = sometimes(recording.signal);
       if (seenAt !== undefined)
-        observeDoubt(this.context.observe, recording.doubtIn(seenAt, seenAt));
+        observeDoubts(this.context.observe, recording.doubtsIn(seenAt, seenAt));
     } else {
       this.failUnlessHeld(entry, JUDGES[word](signalOf(entry)));
       if (this.context.timeline.endedAt === undefined) this.observeEnd(entry);
@@ -218,11 +218,11 @@ export class Monitor {
   private observeEnd({ word, check, recording, absent }: MonitoredCheck): void {
     const { observe, scenario } = this.context;
     const subject = { title: `${word}: ${check.title}`, at: check.at };
-    observeMonitored(observe, recording, subject, [check]);
+    observeMonitored(observe, recording, subject);
 
     const isNamedElsewhere = absent !== undefined && isSubjectNamedElsewhere(check, scenario);
     const readsOnlyEvents = leaves([check]).every(({ expectation }) => expectation === 'event');
-    observe({ kind: 'monitor-ended', absent, isNamedElsewhere, readsOnlyEvents }, subject, [check]);
+    observe({ kind: 'monitor-ended', absent, isNamedElsewhere, readsOnlyEvents }, subject);
   }
 
   private failUnlessHeld(

@@ -29,7 +29,7 @@ export class NamedSubjects implements RunObserver {
         if (!subject) continue;
 
         const { kind: noun, name, known } = subject;
-        this.observe({ kind: 'named-subject', noun, name, known }, check, [check]);
+        this.observe({ kind: 'named-subject', noun, name, known }, check);
       }
     }
   }

@@ -13,8 +13,6 @@ export interface QuietChecks {
   readonly names: BoundNames;
   /** Events from before the recording do not count. */
   readonly isFromNow: boolean;
-  /** Selectors such as `leader Role` follow the cluster, instead of keeping their first hosts. */
-  readonly follows?: boolean;
   /** Takes no sample while brief routine work, such as the move of a region, makes the checks untrue. */
   readonly overlooksRoutine?: boolean;
 }
@@ -22,7 +20,7 @@ export interface QuietChecks {
 /** Returns undefined if a selector finds nothing yet. The step itself reports that, if it is still so then. */
 export function recordQuietly(
   context: RunContext,
-  { checks, names, isFromNow, follows = false, overlooksRoutine = false }: QuietChecks,
+  { checks, names, isFromNow, overlooksRoutine = false }: QuietChecks,
   isOver: (holds: boolean) => boolean = () => false,
 ): SignalRecording | undefined {
   const world = context.stepView({ names: names.branch() }, 'earlier', context.startedAt);
@@ -31,7 +29,7 @@ export function recordQuietly(
 
   try {
     const onQuietAnswer = () => recording.sample();
-    const run = new CheckRun(context, checks, world, { onQuietAnswer, follows });
+    const run = new CheckRun(context, checks, world, { onQuietAnswer });
     const recording: SignalRecording = new SignalRecording(context.timeline, run, {
       overlooksRoutine,
       onSample: ({ holds }) => {

@@ -66,7 +66,6 @@ export class RefusedDisruptions implements RunObserver {
       const refusal = {
         command,
         instead: faultsInstead(disruption),
-        isCertain: Boolean(data.harm),
         isExpected,
       };
       const observeRefusal = (hasFallback: boolean) =>

@@ -11,7 +11,7 @@ import type { CheckDoubt, CheckRun } from './check-run.ts';
 const TICK_US = 100_000;
 
 interface RecordedSample extends Sample {
-  readonly doubt: CheckDoubt | undefined;
+  readonly doubts: readonly CheckDoubt[];
   readonly isTransient: boolean;
 }
 
@@ -120,16 +120,12 @@ export class SignalRecording {
     }
   }
 
-  /**
-   * Returns the doubt about a verdict in this period. Of several, returns the first with the lowest strict
-   * level.
-   */
-  doubtIn(from = 0, to = Number.POSITIVE_INFINITY): CheckDoubt | undefined {
+  /** Returns the doubts about a verdict in this period. */
+  doubtsIn(from = 0, to = Number.POSITIVE_INFINITY): CheckDoubt[] {
     const startIndex = this.samples.findLastIndex(({ time }) => time <= from);
-    const doubts = this.samples.flatMap(({ time, doubt }, at) =>
-      doubt && at >= startIndex && time <= to ? doubt : [],
+    return this.samples.flatMap(({ time, doubts }, at) =>
+      at >= startIndex && time <= to ? doubts : [],
     );
-    return doubts.sort((a, b) => a.level - b.level)[0];
   }
 
   /** Takes no more samples. */
@@ -146,15 +142,14 @@ export class SignalRecording {
   }
 
   private store(truth: Truth): void {
-    const { doubt } = this.run;
+    const { doubts } = this.run;
     const last = this.samples.at(-1);
-    const isSameDoubt = last?.doubt?.check === doubt?.check && last?.doubt?.rule === doubt?.rule;
-    if (last?.truth === truth && isSameDoubt) return;
+    if (last?.truth === truth && areSameDoubts(last.doubts, doubts)) return;
 
     const backdatedTo = last ? undefined : this.options.from;
     const time = backdatedTo ?? this.timeline.now;
     const isTransient = truth === true && this.run.isTransient();
-    this.samples.push({ time, truth, doubt, isTransient });
+    this.samples.push({ time, truth, doubts, isTransient });
   }
 
   private reselect(): void {
@@ -174,4 +169,10 @@ export class SignalRecording {
       timeline.pollWaiters();
     });
   }
+}
+
+function areSameDoubts(first: readonly CheckDoubt[], second: readonly CheckDoubt[]): boolean {
+  const isInSecond = ({ check, observation }: CheckDoubt, at: number) =>
+    check === second[at]!.check && observation.kind === second[at]!.observation.kind;
+  return first.length === second.length && first.every(isInSecond);
 }

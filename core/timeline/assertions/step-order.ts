@@ -1,6 +1,5 @@
 /** The steps of a timeline in the order in which they run, regardless of groups, shared files and loops. */
 
-import { unique } from '../../base/util/lists.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 
 const SLEEP_COMMAND = /^\s*sleep +[\d.]+[smhd]?\s*$/;
@@ -35,16 +34,12 @@ export class StepOrder {
   private places: ReadonlyMap<Step, number> = new Map();
   /** The groups that have yet to select their steps (loops over a selector, and `choose`), each with its first step. */
   private readonly undecided = new Map<Step<'steps'>, Step | undefined>();
-  /** The handle of each group that has one, with the steps of that group. */
-  private readonly namedGroups: { readonly handle: string; readonly steps: Set<Step> }[] = [];
 
   constructor(timeline: readonly Step[]) {
     this.setSteps(flatten(timeline));
     for (const step of allSteps(timeline)) {
       if (step.verb === 'steps' && (step.over ?? step.choose) !== undefined)
         this.undecided.set(step, flatten(step.steps)[0]);
-      if ('steps' in step && step.as !== undefined)
-        this.namedGroups.push({ handle: step.as, steps: new Set(flatten(step.steps)) });
     }
   }
 
@@ -62,14 +57,6 @@ export class StepOrder {
     this.setSteps([...this.steps.slice(0, place), ...flatten(selected), ...after]);
   }
 
-  /** The steps after the last fault, if each of them is an `expect` without `within` or `for`. */
-  immediateLastChecks(): Step[] {
-    const isImmediate = (step: Step) =>
-      step.verb === 'expect' && !step.screen && !step.within && step.throughout === undefined;
-    const last = this.steps.findLastIndex((step) => !isImmediate(step));
-    return this.steps[last]?.verb === 'fault' ? this.steps.slice(last + 1) : [];
-  }
-
   /** This step and those after it, up to the first fault that follows a step other than an action. */
   untilNextFault(step: Step): Step[] {
     const remainingSteps = this.steps.slice(this.places.get(step));
@@ -77,54 +64,6 @@ export class StepOrder {
       ({ verb }, at) => verb === 'fault' && at > 0 && !changesCluster(remainingSteps[at - 1]!),
     );
     return end === -1 ? remainingSteps : remainingSteps.slice(0, end);
-  }
-
-  /**
-   * Returns the `expect` steps that test this action. They lie between its series of consecutive actions and the next
-   * action, or their `since` names a step in that range.
-   *
-   * In "kill A (as: hit), kill B, expect X, heal, expect Y since hit, expect Z", the first kill is tested by X and Y.
-   * There, `afterActions` is the index of X, and `end` that of the heal.
-   */
-  checksAfter(action: Step): Step<'expect'>[] {
-    const { steps } = this;
-    const place = this.places.get(action)!;
-    let afterActions = place;
-    while (steps[afterActions] && isAction(steps[afterActions]!)) afterActions++;
-
-    const followingSteps = untilAction(steps, afterActions);
-    const end = afterActions + followingSteps.length;
-    const handles = steps.slice(place, end).flatMap((step) => this.handlesOf(step));
-
-    // `end + 1` includes the next action: if it opens a group, another round that starts with checks may run first.
-    const adjacent = new Set([
-      ...followingSteps,
-      ...this.possibleStarts(steps.slice(place + 1, end + 1)),
-    ]);
-    const candidates = handles.length > 0 ? steps.slice(afterActions) : [];
-
-    return unique([...adjacent, ...candidates]).filter((step): step is Step<'expect'> => {
-      if (step.verb !== 'expect' || step.screen) return false;
-      const since = step.within?.since;
-      return since === undefined ? adjacent.has(step) : handles.includes(since);
-    });
-  }
-
-  /**
-   * For the groups that begin at one of `steps` and have yet to select their rounds: returns each round's steps before
-   * its first action, since any round may come first.
-   */
-  private possibleStarts(steps: readonly Step[]): Step[] {
-    return [...this.undecided]
-      .filter(([, first]) => first && steps.includes(first))
-      .flatMap(([group]) => group.steps.flatMap((round) => untilAction(flatten([round]), 0)));
-  }
-
-  private handlesOf(step: Step): string[] {
-    const groupHandles = this.namedGroups.flatMap(({ handle, steps }) =>
-      steps.has(step) ? handle : [],
-    );
-    return step.as === undefined ? groupHandles : [step.as, ...groupHandles];
   }
 
   private setSteps(steps: readonly Step[]): void {
@@ -137,12 +76,6 @@ function flatten(steps: readonly Step[]): Step[] {
   return allSteps(steps).filter(
     (step) => !('steps' in step) && step.verb !== 'let' && step.skip === undefined,
   );
-}
-
-function untilAction(steps: readonly Step[], from: number): Step[] {
-  let end = from;
-  while (steps[end] && !isAction(steps[end]!)) end++;
-  return steps.slice(from, end);
 }
 
 /** The verbs that type into a terminal. */

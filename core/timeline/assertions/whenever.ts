@@ -18,12 +18,10 @@ import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import { describeMiss } from './missed-window.ts';
-import { observeDoubt, observeMonitored } from './signal-observations.ts';
+import { observeDoubts, observeMonitored } from './signal-observations.ts';
 import { SignalRecording } from './signal-recording.ts';
-import type { VacuousChecks } from './vacuous-checks.ts';
 
 export type MonitorContext = RunContext & {
-  readonly vacuousChecks: VacuousChecks;
   readonly hooks: TimelineHooks;
 };
 
@@ -58,7 +56,6 @@ export class WheneverMonitor {
       onReselect: () => this.world.countFrom(timeline.now - timeline.lane.lookahead),
       onError: (error) => context.failed(error, rule.at, undefined),
     });
-    context.vacuousChecks.monitorRule(this, rule.answer, names);
     this.condition.sample();
   }
 
@@ -77,10 +74,9 @@ export class WheneverMonitor {
     const { observe } = this.context;
     condition.sample();
     condition.close();
-    observe({ kind: 'whenever-ended', windowCount: answers.length }, rule, rule.when);
-    observeMonitored(observe, condition, rule, rule.when);
+    observe({ kind: 'whenever-ended', windowCount: answers.length }, rule);
+    observeMonitored(observe, condition, rule);
     await this.answered();
-    this.context.vacuousChecks.forget(this);
   }
 
   /**
@@ -152,18 +148,10 @@ export class WheneverMonitor {
 
   private observeAnswer(recording: SignalRecording, openedUs: number, heldUs: number): void {
     const { rule } = this;
-    const { observe, vacuousChecks, timeline } = this.context;
-    const { run } = recording;
-    const heldAtOnce = heldUs === openedUs;
+    const { observe } = this.context;
+    observeDoubts(observe, recording.doubtsIn(heldUs, heldUs));
 
-    const doubt = recording.doubtIn(heldUs, heldUs);
-    observeDoubt(observe, doubt);
-
-    const answer = {
-      wasAlwaysTrue: heldAtOnce && vacuousChecks.wasTrueThroughout(this, run, timeline.now),
-      isInDoubt: doubt !== undefined,
-      restsOnOldLine: heldAtOnce && run.restsOnLogLine,
-    };
-    observe({ kind: 'answer-held', ...answer }, rule, rule.answer);
+    const restsOnOldLine = heldUs === openedUs && recording.run.restsOnLogLine;
+    observe({ kind: 'answer-held', restsOnOldLine }, rule);
   }
 }

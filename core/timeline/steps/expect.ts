@@ -5,7 +5,7 @@ import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import type { Check } from '../../scenario/step-parts.ts';
 import { evidenceEvents } from '../assertions/check-run.ts';
 import { describeMiss, type Miss } from '../assertions/missed-window.ts';
-import { observeDoubt } from '../assertions/signal-observations.ts';
+import { observeDoubts } from '../assertions/signal-observations.ts';
 import type { SignalRecording } from '../assertions/signal-recording.ts';
 import type { StepSignal } from '../assertions/step-signals.ts';
 import { StepFailure } from '../failure-draft.ts';
@@ -34,10 +34,8 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     if (!isPluginSpan(step.at))
       context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
 
-    const isTooSoon =
-      context.vacuousChecks.immediateChecks.includes(step) &&
-      wasAlwaysTrue(running, recording, decision, window);
-    const passed = { ...handOver(recording, decision), isTooSoon, deadlineUs: window.deadline };
+    const awaitedFromUs = step.within && window.lasts === 0 ? window.start : undefined;
+    const passed = { ...handOver(recording, decision), awaitedFromUs, deadlineUs: window.deadline };
     scope.names.bindCaptures(recording.run.captured);
     return { ...heldAt(running, decision.at), passed };
   } finally {
@@ -72,55 +70,17 @@ function lapseOf(check: Check, { run, samples }: SignalRecording, { at }: Held):
   return { heldUs: at, wasTransient: held.isTransient, end };
 }
 
-/** Whether the checks were true from before the last action on. */
-function wasAlwaysTrue(
-  { context, step }: RunningStep<'expect'>,
-  { run }: SignalRecording,
-  { at }: Held,
-  { start, lasts }: Window,
-): boolean {
-  return (
-    at === start &&
-    context.vacuousChecks.wasTrueThroughout(step, run, at + lasts, step.within?.since)
-  );
-}
-
 function observePass(
-  running: RunningStep<'expect'>,
+  { context: { observe }, step }: RunningStep<'expect'>,
   recording: SignalRecording,
-  held: Held,
+  { at, unknownUs }: Held,
   window: Window,
 ): void {
-  const {
-    context: { observe, vacuousChecks },
-    step,
-    scope,
-  } = running;
-  const { checks, within } = step;
-  const { at, unknownUs } = held;
+  observeDoubts(observe, recording.doubtsIn(at, at + window.lasts));
 
-  const doubt = recording.doubtIn(at, at + window.lasts);
-  observeDoubt(observe, doubt);
-
-  const check = {
-    wasAlwaysTrue: wasAlwaysTrue(running, recording, held, window),
-    heldOnlyAtFirst: at === window.start && window.lasts === 0 && recording.truth !== true,
-    doubt: doubt?.observation,
-  };
-  const wait = within && {
-    hasFor: step.throughout !== undefined,
-    after: vacuousChecks.actionBefore(step, scope),
-  };
-  observe({ kind: 'check-held', ...check, wait }, step, checks);
-
-  if (within) return observe({ kind: 'window-gaps', unknownUs, minUs: within.min }, step, checks);
-
-  const lastChecks = vacuousChecks.immediateChecks;
-  if (!lastChecks.includes(step)) return;
-  for (const last of check.wasAlwaysTrue ? [step] : lastChecks) {
-    const isAcrossLists = vacuousChecks.isImmediateAcrossLists(last);
-    observe({ kind: 'last-check-held', ...check, isAcrossLists }, last, checks);
-  }
+  const heldOnlyAtFirst = at === window.start && window.lasts === 0 && recording.truth !== true;
+  observe({ kind: 'check-held', heldOnlyAtFirst }, step);
+  if (step.within) observe({ kind: 'window-gaps', unknownUs, minUs: step.within.min }, step);
 }
 
 function missFailure(

@@ -40,7 +40,7 @@ export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
   const steps = loopHosts
     ? iterationsFor(loopHosts, step)
     : chooseSteps(step, new RandomStream(context.viewSources.seed, `timeline/${label}`));
-  context.actions.order.select(step, steps);
+  context.stepOrder.select(step, steps);
   return { steps, names };
 }
 

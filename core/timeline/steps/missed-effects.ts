@@ -31,21 +31,19 @@ export function checkMissedEffects(
   if (isBuiltIn || scenario.cluster.network.isolated) {
     for (const missed of findMissed().filter(({ kind }) => kind !== 'names')) {
       if (missed.error) reject(running, missed.error, missed.host);
-      observeMissed(running, missed, { isKnownFromRoles: true });
+      observeMissed(running, missed);
     }
   }
 
   const processes = programs.flatMap((program) => view.running(program));
   const commandHosts = new Set(processes.map(({ host }) => host));
-  for (const missed of findMissed(commandHosts))
-    observeMissed(running, missed, { isKnownFromRoles: false });
+  for (const missed of findMissed(commandHosts)) observeMissed(running, missed);
   timeline.on(EVENT_KIND.started, ({ lane, data }) => {
     const host = view.hostOf(lane);
     const isHealed = handle.heal !== undefined && handle.endedAt !== undefined;
     if (isHealed || commandHosts.has(host) || !programs.includes(data.program)) return;
     commandHosts.add(host);
-    for (const missed of findMissed(commandHosts))
-      observeMissed(running, missed, { isKnownFromRoles: false });
+    for (const missed of findMissed(commandHosts)) observeMissed(running, missed);
   });
 }
 
@@ -81,10 +79,6 @@ function reject(
 function observeMissed(
   { context, step }: RunningStep<'fault'>,
   { kind: effect, host }: MissedEffect,
-  { isKnownFromRoles }: { isKnownFromRoles: boolean },
 ): void {
-  context.observe(
-    { kind: 'effect-missed', fault: step.fault, host, effect, isKnownFromRoles },
-    step,
-  );
+  context.observe({ kind: 'effect-missed', fault: step.fault, host, effect }, step);
 }

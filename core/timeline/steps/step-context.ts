@@ -6,12 +6,11 @@ import type { Commands } from '../actions/commands.ts';
 import type { FileEdits } from '../actions/edits.ts';
 import type { Shutdowns } from '../actions/shutdowns.ts';
 import type { Supervisor } from '../actions/supervisor.ts';
-import type { ActionLog } from '../assertions/action-log.ts';
 import type { FaultEffectChecker } from '../assertions/effects.ts';
 import type { LocatedFailure } from '../assertions/expected-failure.ts';
 import type { Monitor } from '../assertions/monitor.ts';
+import type { StepOrder } from '../assertions/step-order.ts';
 import type { StepSignals } from '../assertions/step-signals.ts';
-import type { VacuousChecks } from '../assertions/vacuous-checks.ts';
 import type { OtherFailureDraft } from '../failure-draft.ts';
 import type { StepOutcome } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -44,8 +43,7 @@ export interface StepContext extends RunContext {
   readonly shutdowns: Shutdowns;
   readonly faultState: FaultState;
   readonly signals: StepSignals;
-  readonly actions: ActionLog;
-  readonly vacuousChecks: VacuousChecks;
+  readonly stepOrder: StepOrder;
   /** Checks that each fault has had an effect. */
   readonly effects: FaultEffectChecker;
   /** All monitors so far, including closed ones. */

@@ -3,8 +3,8 @@
  * passed. "Kill the lock's owner, expect that the lock exists" passes, but only because the session has yet to expire.
  *
  * `recorder/` writes this record during the run, in replays, and in overtime: the time for which the cluster runs on
- * after the final checks. The record is plain data and contains no decision. Those are made by `judge/judge.ts`, with
- * the rules that core/scenario/watch-levels.ts lists for each strict level. Both sides use these terms:
+ * after the final checks. The record is plain data and contains no decision. Those are made by `judge/judge.ts`, under
+ * one of the profiles in core/scenario/watch-profiles.ts. Both sides use these terms:
  *
  * - An action is a step that acts on the cluster. It is a disruption if it begins a fault, or ends or pauses a daemon.
  * - Damage is a change that no daemon shows at once, such as deleted data or a killed client.
@@ -53,9 +53,6 @@ export interface RecordedStep {
   readonly endedUs: number;
   /** Whether the step has `within`, but waits for something other than a check, such as the output of a command. */
   readonly awaitsOutput: boolean;
-  readonly hasWithin: boolean;
-  /** It is a command that only sleeps, and a signal ended or paused a daemon meanwhile. */
-  readonly sleptThroughSignal: boolean;
 }
 
 /** A step that does something to the cluster: a fault, a heal, a command or an edit. */
@@ -130,12 +127,8 @@ export interface DeclaredCheck {
   readonly stepAt: Span | undefined;
   /** `group` and `scenario` stand for their `always` and `never`, and `query` for the expected result of a `run`. */
   readonly owner: 'expect' | 'wait' | 'group' | 'scenario' | 'query';
-  /** It is the `always` or `never` of a group that has no action, or a `wait`, `within` or `for` after its last one. */
-  readonly isOfWaitingGroup?: boolean;
   /** The `for` of its step. */
   readonly forUs: number | undefined;
-  /** The codes of the notes that `without` turns off. */
-  readonly excused: readonly string[];
   /** It is `not`, `any` or `all`. */
   readonly isCombined: boolean;
   readonly readsMeasure: boolean;
@@ -163,8 +156,8 @@ export interface RecordedCheck extends DeclaredCheck {
   readonly isTransient: boolean;
   /** For a check of the cluster's health: the end of its step's `within`. */
   readonly healthyByUs?: number | undefined;
-  /** Its step got the note `check/too-soon`. */
-  readonly isTooSoon: boolean;
+  /** If its step has `within` and no `for`: when that window opened. */
+  readonly awaitedFromUs?: number | undefined;
   /** It had held in time, as `since` allows, but no longer did when its step ended. */
   readonly hasLapsed: boolean;
   /** The signal until it passed. Nothing is known of the time before the first sample. */

@@ -308,7 +308,7 @@ export class Workloads implements RunObserver {
           measure.startsWith(`${workload}.`) ? measure.slice(workload.length + 1) : [],
         );
       const unknownCount = Number(running.log.value('unknown', this.extentOf(running)));
-      observe({ kind: 'failures-checked', workload, checkedMetrics, unknownCount }, check, [check]);
+      observe({ kind: 'failures-checked', workload, checkedMetrics, unknownCount }, check);
     }
   }
 

@@ -12,10 +12,8 @@ import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
 import { readNotes } from '../../../core/result/stored-notes.ts';
-import {
-  IN_START_STAGE,
-  scriptIncomplete,
-} from '../../../core/rules/commands/script-incomplete.ts';
+import { isHistoryUndecided } from '../../../core/result/verdict.ts';
+import { isStartGap, scriptIncomplete } from '../../../core/rules/commands/script-incomplete.ts';
 import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import type { RunOutput } from '../../run/pool/run-pool.ts';
 import {
@@ -25,7 +23,7 @@ import {
   noteFields,
   notesOf,
 } from '../../trials/diagnostic.ts';
-import { isUndecided, unfinishedReason } from '../../trials/facts.ts';
+import { unfinishedReason } from '../../trials/facts.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { limitOf } from '../../trials/limits.ts';
 import {
@@ -109,7 +107,8 @@ function failureProblems(
   config: TrialConfig,
 ): RowProblem[] {
   const { failure, steps } = result;
-  if (!failure || isUndecided(failure) || failedByExpiry(result, config.sessionsMs)) return [];
+  if (!failure || isHistoryUndecided(failure) || failedByExpiry(result, config.sessionsMs))
+    return [];
 
   const isFailedCheck = failure.kind === 'expectation';
   if (isFailedCheck && failure.step !== undefined && cells.some(isMeasuredFailure)) return [];
@@ -141,7 +140,7 @@ function needsNote(caveat: CaveatResult, { ignoredKeys }: TrialConfig): boolean 
 /** A gap of the start stage would repeat the note that a daemon gets when a row restarts it. */
 function scriptNotes(result: ScenarioResult): Diagnostic[] {
   return readNotes(result)
-    .filter(({ code, rule }) => code === scriptIncomplete.code && rule !== IN_START_STAGE)
+    .filter((note) => note.code === scriptIncomplete.code && !isStartGap(note))
     .map(({ code, subject, message }) => {
       const { name = '' } = isMessage(message) ? message.facts : {};
       return diagnostic(code, { program: subject, name }, `${subject}: ${english(message)}.`);
@@ -191,7 +190,10 @@ function cellOf(
   const missesLimit = outageMs === undefined || outageMs > limitMs;
   const lost = countLosses(service, result);
   const unknown =
-    !missesLimit && !lost && isUndecided(result.failure) && describeUndecided(result.failure!);
+    !missesLimit &&
+    !lost &&
+    isHistoryUndecided(result.failure) &&
+    describeUndecided(result.failure!);
 
   return {
     service: service.name,

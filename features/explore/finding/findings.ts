@@ -9,7 +9,6 @@ import { join, posix } from 'node:path';
 import { compact, unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import { failingLevel } from '../../../core/rules/levels.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
 import { faultLines } from '../../services/folder/timeline.ts';
 import { type Phase, violationsOfKind } from '../../trials/facts.ts';
@@ -287,9 +286,6 @@ export class FindingCollector {
       ...(result.realProcesses && { realFaults: faultLines(result) }),
       reasons: failureReasons(result.failure!, result.realProcesses?.powerCuts),
       history: result.failure!.history,
-      ...(result.failure!.kind === 'strict' && {
-        strictLevel: failingLevel({ code: result.failure!.by }),
-      }),
       ...(accepted === undefined && {
         scenario: {
           file: this.fileOf(name),

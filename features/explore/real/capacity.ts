@@ -1,7 +1,6 @@
 /** Decides whether the machine has room for another real storm. */
 
 import { freemem } from 'node:os';
-import type { StrictLevel } from '../../../core/rules/levels.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { type MachineResources, machineResources } from '../../run/pool/machine-resources.ts';
 import { startLoadMeter } from './machine-load.ts';
@@ -21,18 +20,10 @@ const LOAD_WINDOW_MS = 2_000;
 
 /** The measured load decides below this bound. Real clusters also share the disk, which is not measured. */
 const DEFAULT_JOBS = 8;
-const SIDE_BY_SIDE_LEVEL: StrictLevel = 5;
 
-/**
- * Returns the most storms that may run at once. Up to 0.1.8 that was one, whatever `--jobs` said, so the scripts of an
- * older project may share a file between runs.
- */
-export function realJobs(
-  { jobs, sideBySide }: { readonly jobs?: number | undefined; readonly sideBySide?: boolean },
-  projectLevel = 0,
-): number {
-  const mayOverlap = sideBySide === true || projectLevel >= SIDE_BY_SIDE_LEVEL;
-  return mayOverlap ? (jobs ?? DEFAULT_JOBS) : 1;
+/** Returns the most storms that may run at once. */
+export function realJobs({ jobs }: { readonly jobs?: number | undefined }): number {
+  return jobs ?? DEFAULT_JOBS;
 }
 
 export class Capacity {

@@ -1,7 +1,6 @@
 /** Adapts the clients of a real service to its storms: bursts of writes, and keys for every shard. */
 
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import type { StrictLevel } from '../../../core/rules/levels.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
@@ -13,7 +12,6 @@ const PROGRAM_WORKLOAD = 'node/clients';
 /** If keys are hashed, a given shard then has none with a probability below 2%. */
 const KEYS_PER_LEADER = 4;
 const WRONG_RESULTS: readonly string[] = [LOST_WRITES, 'linearizability'];
-const SUSPECT_KEYS_LEVEL: StrictLevel = 5;
 
 /** An entry of `workloads` keeps its own `bursts`. */
 export function withBursts(entry: Plain): Plain {
@@ -76,12 +74,9 @@ export async function withKeysForShards(
  * Returns why the search cannot pass, if it cannot. Wrong results for the added keys may show a broken shard. But an
  * SQL `UPDATE` also acknowledges a write to a row that does not exist, so only the user can tell.
  */
-export function untestedShards(
-  subjects: readonly ScenarioUnderTest[],
-  projectLevel = 0,
-): string | undefined {
+export function untestedShards(subjects: readonly ScenarioUnderTest[]): string | undefined {
   const isSuspect = subjects.some(({ hasSuspectKeys }) => hasSuspectKeys);
-  if (!isSuspect || projectLevel < SUSPECT_KEYS_LEVEL) return undefined;
+  if (!isSuspect) return undefined;
   return 'More keys gave wrong results without a fault, so some shards may be untested.';
 }
 

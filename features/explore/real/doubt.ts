@@ -4,11 +4,7 @@ import { english } from '../../../core/base/errors/message.ts';
 import type { Note } from '../../../core/result/note.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { readNotes } from '../../../core/result/stored-notes.ts';
-import {
-  IN_START_STAGE,
-  IN_STEP,
-  scriptIncomplete,
-} from '../../../core/rules/commands/script-incomplete.ts';
+import { isStepGap, scriptIncomplete } from '../../../core/rules/commands/script-incomplete.ts';
 import { unreadServer } from '../../../core/rules/histories/unread-server.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { humanDuration } from '../../../report/text/units.ts';
@@ -28,8 +24,6 @@ const MAX_LAG_MS = 2_000;
 const MIN_MEASURED_MS = 5_000;
 /** With these notes, a run has passed without checking all that it should. */
 const UNCHECKED = [unreadServer.code, scriptIncomplete.code];
-/** A step may well call an optional tool, so these are only reported. */
-const STEP_GAPS: readonly (string | undefined)[] = [IN_STEP, IN_START_STAGE];
 
 /**
  * Returns why the run's verdict cannot be trusted, if there is a reason: it passed with a check left undone, it ended
@@ -53,7 +47,8 @@ export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefi
 
 function doubtAboutPass(result: ScenarioResult): Doubt | undefined {
   const note = readNotes(result).find(
-    ({ code, rule, isMinor }) => UNCHECKED.includes(code) && !STEP_GAPS.includes(rule) && !isMinor,
+    // A step may well call an optional tool, so its gaps are only reported.
+    (note) => UNCHECKED.includes(note.code) && !isStepGap(note) && note.effect !== 'informs',
   );
   return note && doubtFromNote(note);
 }
@@ -123,8 +118,7 @@ export function noteOnUnconfirmed(failure: string, { number, logs }: DoubtedStor
 export function notesOnExits(result: ScenarioResult): Diagnostic[] {
   return readNotes(result)
     .filter(
-      ({ code, rule, isMinor }) =>
-        (code === memberExited.code || STEP_GAPS.includes(rule)) && !isMinor,
+      (note) => (note.code === memberExited.code || isStepGap(note)) && note.effect !== 'informs',
     )
     .map(({ code, message }) =>
       diagnostic(code, { why: english(message) }, `${english(message)}.`),

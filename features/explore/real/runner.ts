@@ -7,7 +7,6 @@ import { withWriteErrors } from '../../../core/base/output/write-file.ts';
 import { unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { LATEST_STRICT_LEVEL, strictFlags } from '../../../core/rules/levels.ts';
 import { ClusterCache } from '../../../core/scenario/cluster-loader.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
@@ -140,10 +139,8 @@ export class RealTrialRunner extends TrialRunner {
   }
 }
 
-/** What the audit of a history finds fails a run only in strict mode. */
-function rerunFlags({ seed, failure }: ScenarioResult): string[] {
-  const strict = failure?.kind === 'strict' ? strictFlags(LATEST_STRICT_LEVEL) : [];
-  return ['--seed', String(seed), '--allow-commands', ...strict];
+function rerunFlags({ seed }: ScenarioResult): string[] {
+  return ['--seed', String(seed), '--allow-commands'];
 }
 
 /** A storm and its cluster have generated names, which tell an outside reader nothing. */

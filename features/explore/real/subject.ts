@@ -1,6 +1,7 @@
 /** Adapts the rules and checks of storms to real processes, which run in wall-clock time. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { isWaivedEverywhere } from '../../../core/rules/waiver.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
@@ -24,7 +25,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
   // Healing restarts crashed members, so a `never` check must catch crashes. Omit it if the user accepts them, or it
   // would end the storm before its history is checked.
   const mayCrash =
-    model.silencedNotes?.includes(memberExited.code) ||
+    isWaivedEverywhere(model, memberExited.code) ||
     nemesis.accept.some(({ cause }) => cause === CRASH_CAUSE);
   const never = mayCrash ? head.never : [head.never ?? [], { event: 'node/crashed' }].flat();
   const leftOut = (nemesis.kinds ?? [])

@@ -307,7 +307,6 @@ function fixField(isCured: boolean | undefined): Field {
 
 function findingPanel(finding: StormFinding): Panel {
   const { cause, title, faults, reasons, why, fix, saferFix, isCured, scenario } = finding;
-  const levelFlag = finding.strictLevel ? ` --strict-level ${finding.strictLevel}` : '';
   const flags = finding.reproduction ? ' --allow-commands' : '';
   const fixResult = isCured
     ? ' The scenario passes with this fix.'
@@ -330,7 +329,7 @@ function findingPanel(finding: StormFinding): Panel {
       ...pairsBlock([
         [
           finding.reproduction ? 'Run again' : 'Replay',
-          scenario && `\`quorate run ${scenario.file}${flags}${levelFlag}\``,
+          scenario && `\`quorate run ${scenario.file}${flags}\``,
         ],
         ['Logs', finding.logs ? `\`${finding.logs}\`` : finding.logsError],
         ['Page', finding.page && `\`${finding.page}\``],

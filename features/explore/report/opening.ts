@@ -53,7 +53,7 @@ function adviceOn(opening: UnfinishedOpening, exploration: Exploration): string 
 
   const advice = `To finish it with time to spare, run \`explore\` with ${limit} as its only limit.`;
   if (!opening.isRequired) return advice;
-  return `${advice} The project's strict level requires that, unless you pass \`--no-opening\`.`;
+  return `${advice} A pass requires that, unless you pass \`--no-opening\`.`;
 }
 
 /** The time of the whole search. Counting storms would not do, since others run between those of the opening. */

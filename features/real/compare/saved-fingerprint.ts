@@ -22,7 +22,7 @@ const EXCEPTIONS = {
     'tags',
     'cell',
     'params',
-    'silencedNotes',
+    'waivers',
     'seedLimits',
     'nemesis',
     'exercise',
@@ -58,7 +58,6 @@ const EXCEPTIONS = {
     'differs',
     'shows',
     'lesson',
-    'excused',
   ],
   /** The real times and output stay comparable. `saved-expectations.ts` tracks these instead. */
   expected: ['within', 'result', 'rewritable'],

@@ -137,12 +137,12 @@ export class IsolatedDisks {
     await Promise.allSettled(this.hosts.map((host) => this.perform(host, { verb: 'halt' })));
   }
 
-  notesOnUnsupportedCalls({ at, silencedNotes }: ScenarioModel): Note[] {
+  notesOnUnsupportedCalls({ at, waivers }: ScenarioModel): Note[] {
     const unsupportedCalls = [...this.hostByUnsupportedCall].map(([call, host]) => ({
       call,
       host,
     }));
-    const settings = { silencedNotes, rules: REAL_RULES };
+    const settings = { waivers, rules: REAL_RULES };
     return notesOn({ kind: 'disks-closed', unsupportedCalls }, { title: 'timeline', at }, settings);
   }
 

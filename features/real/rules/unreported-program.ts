@@ -11,8 +11,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const unreportedProgram: Rule = {
   code: 'check/unreported-program',
-  level: 'informs',
-  since: '0.1.10',
+  effect: 'doubts',
   message:
     'real hosts report `{event}` only for daemons and workloads, so this check did not see other programs',
   hint: 'Name a daemon in `program`. To check a command, use the `exit` of its `run` step.',

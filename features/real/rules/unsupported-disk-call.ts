@@ -1,6 +1,6 @@
 /**
  * A process has made a call that an isolated disk does not support, and got an error that a real disk would not give.
- * That may explain a failure, but not a pass, so the note only informs.
+ * That only makes a run harder, so a pass stands and the note only informs. A failure becomes unknown.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';
@@ -14,14 +14,13 @@ declare module '../../../core/base/observation.ts' {
 
 export const unsupportedDiskCall: Rule = {
   code: 'check/unsupported-disk-call',
-  level: 'informs',
-  since: '0.1.9',
+  effect: 'informs',
   message:
     'a process on {host} called {call}, which an isolated disk does not support, so a failure of this run may not be the fault of the service',
   hint: 'Configure the service to do without the call, or remove `isolated` from `disk`.',
   judge: {
     'disks-closed': ({ unsupportedCalls }) =>
-      unsupportedCalls.map(({ host, call }) => ({ facts: { host, call } })),
+      unsupportedCalls.map(({ host, call }) => ({ facts: { host, call }, mayCauseFailure: true })),
   },
 };
 

@@ -3,9 +3,10 @@
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CommandResult, StepResult } from '../../../core/result/step.ts';
+import { isHistoryUndecided } from '../../../core/result/verdict.ts';
 import { sectionsOf } from '../../../report/diagnosis/failure-fields.ts';
 import { humanDuration } from '../../../report/text/units.ts';
-import { isUndecided, outputLines } from '../../trials/facts.ts';
+import { outputLines } from '../../trials/facts.ts';
 import { fatalAbort, type Harm } from '../../trials/harm.ts';
 import { countLosses, type DaemonSpan, daemonSpans } from '../../trials/measurements.ts';
 import { servicesWithFailedClients } from '../../trials/services.ts';
@@ -147,7 +148,7 @@ export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Rehea
   // The run's own failure is omitted if it proves nothing, or if a final check (step `end`) failed and an outage, an
   // expiry or a loss is reported anyway.
   const isExplained =
-    isUndecided(failure) || (failure?.step === 'end' && tooLong.length + losses.length > 0);
+    isHistoryUndecided(failure) || (failure?.step === 'end' && tooLong.length + losses.length > 0);
   const runProblems = failure && !isExplained ? [problemOf(failure, trial)] : [];
   return sortProblemsByStep([...runProblems, ...losses, ...bugs, ...tooLong]);
 }

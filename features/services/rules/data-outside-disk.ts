@@ -1,7 +1,6 @@
 /**
  * A power failure loses unsynced data only on the isolated disk. If a service has written elsewhere, in its scratch
- * directory or in the writable layer of its container, that data is safer than it would be on a real host. Such files
- * are often only logs, so the note only informs.
+ * directory or in the writable layer of its container, that data is safer than it would be on a real host.
  */
 
 import { msg } from '../../../core/base/errors/message.ts';
@@ -22,8 +21,7 @@ const MAX_NAMED_FILES = 5;
 
 export const dataOutsideDisk: Rule = {
   code: 'check/data-outside-disk',
-  level: 'informs',
-  since: '0.1.9',
+  effect: 'doubts',
   message:
     'a real process on {host} has written {file} in its scratch directory, where a power failure loses nothing',
   hint: "If the file holds the service's data, move it to the data directory.",

@@ -25,12 +25,7 @@ export interface MemberExit {
 
 export const memberExited: Rule = {
   code: 'check/member-exited',
-  level: 4,
-  since: '0.1.7',
-  cases: {
-    /** A check expects the exit, but as the effect of a later step. */
-    'before-cause': { level: 5, since: '0.1.9' },
-  },
+  effect: 'refutes',
   message: '{role} on {host} exited with status {status}, although no step had stopped it',
   hint: 'Read its output with `--keep-logs`. An exit that a check expects, as with `is: gone`, does not fail a strict run.',
   judge: {
@@ -43,7 +38,6 @@ export const memberExited: Rule = {
 
       const { host, status } = factsOf(role, early);
       return {
-        case: 'before-cause',
         message: msg`[exited-before-cause] ${role} on ${host} had exited with status ${status} before the step that a check expects to stop it`,
         hint: msg`[name-cause-with-since] Read its output with \`--keep-logs\`. If an earlier step was meant to stop it, name that one in the \`since\` of the check.`,
         isUpdate: true,
@@ -82,7 +76,7 @@ export function examples(): Example[] {
       shows: 'the exit came before its supposed cause',
       earlier: [exits(exit('m1', 'no'))],
       observation: exits(exit('m1', 'later'), exit('m2', 'yes')),
-      gives: { case: 'before-cause', says: 'Etcd on m1 had exited with status 1 before' },
+      gives: { says: 'Etcd on m1 had exited with status 1 before' },
     },
     {
       shows: 'a further crash joins the note',

@@ -6,9 +6,8 @@
  * pass. `for: 5s` has no margin, since a violation can be arbitrarily short.
  */
 
-import type { Span } from '../../../core/plugin/values/source.ts';
+import type { Subject } from '../../../core/rules/judge.ts';
 import type { StallEffect } from '../../../core/rules/real-processes/machine-too-slow.ts';
-import type { Check } from '../../../core/scenario/step-parts.ts';
 import type { Stall } from './meter.ts';
 
 /** Less than this is within the noise of any limit that real processes can meet reliably. */
@@ -21,15 +20,8 @@ export type Period = readonly [fromUs: number, toUs: number];
 /** Virtual time goes on during the rest of a stall, so only its lag adds time. */
 const EFFECTS_OF_LAG: readonly StallEffect[] = ['extra-time', 'longer-fault', 'longer-gap'];
 
-/** The step or check that is exposed. */
-export interface Subject {
-  readonly title: string;
-  readonly at: Span;
-  /** For their `without`. */
-  readonly checks?: readonly Check[];
-}
-
 export interface Exposure {
+  /** The step or check that is exposed. */
   readonly subject: Subject;
   readonly effect: StallEffect;
   readonly periods: readonly Period[];

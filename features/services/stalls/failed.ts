@@ -4,7 +4,7 @@ import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult, WorkloadResult } from '../../../core/result/result.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { around, type Exposure, type Period } from './exposure.ts';
-import { checksOf, type TimedStep, toUs } from './step-times.ts';
+import { type TimedStep, toUs } from './step-times.ts';
 
 /** If the members have stalled too, their timers fire at once, and what follows from that shows within this time. */
 const REACTION_US = 2_000_000;
@@ -43,9 +43,7 @@ export function exposuresOfFailure(
   timeline: Period,
 ): Exposure[] {
   const { step, limit, grace = [], startUs } = failedStep ?? {};
-  const subject = step
-    ? { ...step, checks: checksOf(step) }
-    : { title: failure.expected ?? failure.by, at: failure.at };
+  const subject = step ?? { title: failure.expected ?? failure.by, at: failure.at };
   const exposed = (periods: readonly Period[], marginUs = 0): Exposure => ({
     subject,
     effect: 'failure',

@@ -4,13 +4,11 @@ import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Note } from '../../../core/result/note.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { noteKey, notesOn } from '../../../core/rules/judge.ts';
-import { machineTooSlow } from '../../../core/rules/real-processes/machine-too-slow.ts';
-import { leaves } from '../../../core/scenario/step-parts.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import type { OutputSource } from '../output.ts';
 import type { FaultPeriod } from '../real-faults.ts';
-import { doubtsAmong, NOISE_US, type Period, type StallDoubt, total } from './exposure.ts';
+import { doubtsAmong, NOISE_US, type Period, total } from './exposure.ts';
 import { exposuresOfFailure, failedStepOf, hasWrongHistory, isMatterOfTime } from './failed.ts';
 import { exposuresOfFaults } from './faults.ts';
 import type { Stall, StallMeter } from './meter.ts';
@@ -60,7 +58,6 @@ export class StallJudge {
   judge({ result, faults, noisySource }: EndedRun): StallVerdict {
     const { run, stalls } = this;
     if (!run || stalls.length === 0 || result.interrupted) return NO_DOUBT;
-    if (run.timelineRun.scenario.silencedNotes?.includes(machineTooSlow.code)) return NO_DOUBT;
 
     // A stall can also cause the failure that `fails` expects, and so make the run pass.
     const failure = result.failure ?? result.expectedFailure;
@@ -76,7 +73,7 @@ export class StallJudge {
       ...(result.passed ? exposuresOfPasses(times.steps, run.timelineRun) : []),
       ...exposuresOfFaults(faults, times),
     ];
-    const doubts = doubtsAmong(exposures, stalls).filter((doubt) => !isExcused(doubt));
+    const doubts = doubtsAmong(exposures, stalls);
     if (doubts.length === 0) return NO_DOUBT;
 
     // That some fault was longer is no reason to discard a missed deadline.
@@ -92,12 +89,12 @@ export class StallJudge {
       notesOn(
         { kind: 'step-stalled', ...stall, effect, lag: humanDuration(stalledUs / 1_000) },
         subject,
+        run.timelineRun.scenario,
       ),
     );
-    return { notes: uniqueBy(notes, noteKey), isRepeatable };
+    return {
+      notes: uniqueBy(notes, noteKey),
+      isRepeatable: isRepeatable && notes.some(({ waiver }) => !waiver),
+    };
   }
-}
-
-function isExcused({ subject: { checks = [] } }: StallDoubt): boolean {
-  return leaves(checks).some(({ excused }) => excused?.includes(machineTooSlow.code));
 }

@@ -62,7 +62,7 @@ function timeLimitExposures(timed: EndedStep, watched: readonly RecordedCheck[])
   const checks = checksOf(step);
   if (checks.length > 0 && leaves(checks).every(isAboutLosses)) return [];
 
-  const subject = { ...step, checks };
+  const subject = step;
   const { startUs, min, max } = limit ?? { startUs: timed.startUs, min: 0, max: 0 };
   // Without `within`, a command may take as long as it needs.
   const heldUs = limit ? heldTimeOf(timed) : startUs;
@@ -123,9 +123,9 @@ function monitorExposures(
   period: Period,
 ): Exposure[] {
   const subjects = [
-    ...always.map((check) => ({ title: `always: ${check.title}`, at: check.at, checks: [check] })),
-    ...never.map((check) => ({ title: `never: ${check.title}`, at: check.at, checks: [check] })),
-    ...whenever.map(({ title, at, when, answer }) => ({ title, at, checks: [...when, ...answer] })),
+    ...always.map((check) => ({ title: `always: ${check.title}`, at: check.at })),
+    ...never.map((check) => ({ title: `never: ${check.title}`, at: check.at })),
+    ...whenever,
   ];
   return subjects.map((subject) => ({ subject, effect: 'hidden', periods: [period] }));
 }
@@ -159,8 +159,7 @@ function metricExposures({ step, metrics }: EndedStep): Exposure[] {
 
     const isDuration = 'unit' in measured && measured.unit === 'duration';
     const marginUs = isDuration && !isCombined ? max - measured.value : 0;
-    const subject = { ...check, checks: [check] };
-    return [{ subject, effect: 'extra-time', periods: [period], marginUs }];
+    return [{ subject: check, effect: 'extra-time', periods: [period], marginUs }];
   });
 }
 

@@ -163,7 +163,7 @@ function countRole(
   return {
     holds,
     isTransient: isTransientCount(selector, seen, world),
-    doubt: isDeposed ? deposedDoubt(counted, world.test(options.is, 0), world) : undefined,
+    doubt: isDeposed ? deposedDoubt(counted, world.test(options.is, 0)) : undefined,
     get absent() {
       return processesOf(world, role).length === 0 ? `no ${role} was running` : undefined;
     },

@@ -156,7 +156,7 @@ function deposedLeader(
   const isDeposed = (view: ProcessView) =>
     standing[view.state ?? ''] === 'leads' && !world.leads(view);
   if (found.length === 0 || !found.every(isDeposed)) return undefined;
-  return deposedDoubt(found, false, world);
+  return deposedDoubt(found, false);
 }
 
 interface StateCheck {

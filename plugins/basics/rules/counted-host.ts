@@ -13,8 +13,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const countedHost: Rule = {
   code: 'check/counted-host',
-  level: 5,
-  since: '0.1.9',
+  effect: 'doubts',
   message: 'it counted the host `{name}`, and would not have passed for the role of that name',
   hint: 'To count processes, write `each {name}`.',
   judge: {

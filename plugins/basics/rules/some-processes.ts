@@ -14,8 +14,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const someProcesses: Rule = {
   code: 'check/some-processes',
-  level: 3,
-  since: '0.1.6',
+  effect: 'doubts',
   message: 'the check requires all listed processes at once, but was true only for {processes}',
   hint: 'Write one check for each process.',
   judge: {

@@ -14,10 +14,9 @@ declare module '../../../core/base/observation.ts' {
 
 export const hostListMisread: Rule = {
   code: 'check/host-list-misread',
-  level: 'informs',
-  since: '0.1.5',
+  effect: 'informs',
   message: '{path} may not be parsed as intended: {mistake}',
-  hint: "Correct the list: Hadoop reports no error for it. If this is deliberate, turn this note off in the cluster's `without`.",
+  hint: 'Correct the list: Hadoop reports no error for it. If this is deliberate, waive this note with `without`.',
   judge: {
     'odd-host-list': ({ path, oddity }) => ({ facts: { path, mistake: oddity } }),
   },

@@ -91,7 +91,7 @@ export function noteMissingFigures(sys: System): void {
   reportSimplification(sys, 'the CPU and memory usage in `ps`');
 }
 
-/** Fails no strict level. It covers readers outside the shell, such as a step's `expect`. */
+/** Only informs. It covers readers outside the shell, such as a step's `expect`. */
 export function mentionPlaceholders(sys: System): void {
   sys.caveat({
     notModelled: msg`[part-of-ps] Part of the output of \`ps\``,

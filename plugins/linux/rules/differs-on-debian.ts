@@ -1,6 +1,6 @@
 /**
- * Hosts are Debian 12, except that they have jq 1.8 in place of 1.6, and always start sshd. The
- * result stands, and the note says where Debian 12 would give another.
+ * Hosts are Debian 12, except that they have jq 1.8 in place of 1.6, and always start sshd. Where Debian 12 would give
+ * another result, the run does not show what a real host does.
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
@@ -19,8 +19,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const differsOnDebian: Rule = {
   code: 'check/differs-on-debian',
-  level: 'informs',
-  since: '0.1.10',
+  effect: 'doubts',
   message: 'jq 1.6, which Debian 12 has, rejects `{name}`',
   hint: 'Do without it, unless your hosts have a newer jq.',
   judge: {

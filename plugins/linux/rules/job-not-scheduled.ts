@@ -14,8 +14,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const jobNotScheduled: Rule = {
   code: 'check/job-not-scheduled',
-  level: 2,
-  since: '0.1.5',
+  effect: 'doubts',
   message: 'simulated hosts do not have `{name}`, so its job never runs',
   hint: 'Use a background job, such as `(sleep 60; reboot) &`, or a step with `at`.',
   judge: {

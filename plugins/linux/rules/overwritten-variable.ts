@@ -13,8 +13,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const overwrittenVariable: Rule = {
   code: 'check/overwritten-variable',
-  level: 4,
-  since: '0.1.7',
+  effect: 'doubts',
   message:
     'a parallel branch sets the shell variable `{name}` on {host}, and reads it after another branch has overwritten it',
   hint: 'Branches share the shell. Keep a private value in a capture, or use it within one command. Initialize a shared flag before the branches begin.',

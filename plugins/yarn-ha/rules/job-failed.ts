@@ -14,8 +14,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const jobFailed: Rule = {
   code: 'check/job-failed',
-  level: 1,
-  since: '0.1.1',
+  effect: 'refutes',
   message: '{application} is `FINISHED`, but its final status is `{status}`',
   hint: 'Write `status: SUCCEEDED` or `status: FAILED`. `is` tests only the state.',
   judge: {

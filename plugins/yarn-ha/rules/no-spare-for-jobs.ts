@@ -1,7 +1,6 @@
 /**
  * `cluster: redundant` has held because all NodeManagers are running, but fewer than two of them could run a MapReduce
- * job. The cluster file says that MapReduce runs on YARN. The timeline may be in the middle of changing that, so the note
- * only informs.
+ * job. The cluster file says that MapReduce runs on YARN.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';
@@ -15,8 +14,7 @@ declare module '../../../core/base/observation.ts' {
 
 export const noSpareForJobs: Rule = {
   code: 'check/no-spare-for-jobs',
-  level: 'informs',
-  since: '0.1.10',
+  effect: 'doubts',
   message:
     'only {able} of {total} NodeManagers have the MapReduce jars, `mapreduce_shuffle` and {neededMb} MB for an ApplicationMaster, so MapReduce jobs have no spare node',
   hint: 'Check `share/hadoop/mapreduce`, `yarn.nodemanager.aux-services` and `yarn.nodemanager.resource.memory-mb` on the others.',

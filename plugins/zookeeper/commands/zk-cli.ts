@@ -203,7 +203,7 @@ async function connected(sys: System, session: CliSession, timeoutMs: number): P
   throw new JavaException('java.io.IOException', text);
 }
 
-/** Fails no strict level, because most readers, such as `grep`, find the same answer among the prompts. */
+/** Only informs, because most readers, such as `grep`, find the same answer among the prompts. */
 function mentionMissingPrompts(sys: System): void {
   sys.caveat({
     notModelled: msg`[zkcli-piped-prompt] The prompt of \`zkCli.sh\` for piped commands`,

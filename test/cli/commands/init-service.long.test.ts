@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test.each([
-  ['run', [join(folder, 'scenarios'), '--strict-level=2', '--executor', 'inline'], 'my-news/edit'],
+  ['run', [join(folder, 'scenarios'), '--strict', '--executor', 'inline'], 'my-news/edit'],
   ['explore', [cluster, '--runs', '1'], 'MyNews'],
   ['assess', [cluster, '--only', 'MyNews is killed'], 'MyNews is killed'],
   ['rehearse', [before, after, '--no-faults'], 'MyNews on s2'],

@@ -31,6 +31,7 @@ test('caveats, checks and invariants of one kind share a note', () => {
     at: { file: 's.yaml', line, column: 1, length: 1 },
     why: 'the check was true before',
     code: 'check/held-before-fault',
+    effect: 'doubts',
     hint: 'Check more.',
   }));
   const without = names.map((invariant) => ({ invariant, because: 'data are deleted' }));

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const PLUGIN = './test/fixtures/plugins/clients.ts';
 const WEB = { plugins: [PLUGIN], hosts: { a: { roles: 'Web' }, b: { roles: 'Web' }, c: {} } };

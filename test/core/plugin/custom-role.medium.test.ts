@@ -1,7 +1,7 @@
 /** Runs the plugin of clusters/custom-role as its author would. */
 
 import { expect, test } from 'vitest';
-import { playAll } from '../../../features/test-api/index.ts';
+import { playAll } from '../../support/play.ts';
 
 const folder = 'clusters/custom-role';
 /** `test/clusters` runs seed 1. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { GUIDES, snippetsOf } from './guides.ts';
 
 test.each(GUIDES)('the guide %s contains code snippets', (guide) => {

@@ -8,7 +8,6 @@ import {
   type System,
 } from '../../../core/plugin/index.ts';
 import { connect } from '../../../core/plugin/zookeeper.ts';
-import { play } from '../../../features/test-api/index.ts';
 import {
   ActiveStandbyElector,
   Configuration,
@@ -17,6 +16,7 @@ import {
   RpcClient,
 } from '../../../plugins/hadoop-common/api.ts';
 import { DistributedFileSystem, HDFS_FILES } from '../../../plugins/hdfs-ha/api.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = 'clusters/ha-hdfs/cluster.yaml';
 const text = (words: string) => new TextEncoder().encode(words);

@@ -1,7 +1,7 @@
 /** A word that names both a host and a role is the role only where a host makes no sense. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test.each(['QuorumPeerMain', 'zookeeper'])('a host can be called %s', async (name) => {
   const run = await play({

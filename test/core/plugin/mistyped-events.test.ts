@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { definePlugin, type System } from '../../../core/plugin/index.ts';
 import type { CollectorRequests } from '../../../core/runner/collectors/collectors.ts';
 import type { TraceData } from '../../../core/simulator/host/system.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { project } from '../../plugins/node/support.ts';
+import { play } from '../../support/play.ts';
 import { load, run } from '../runner/run-text.ts';
 
 type Emitted = readonly [kind: string, data: TraceData];

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { definePlugin, t } from '../../../core/plugin/index.ts';
 import type { Type } from '../../../core/plugin/values/type.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { contextOf, nodeOf } from '../scenario/validate/context.ts';
 
 /** JavaScript has no compiler to insist on a string. */

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, type System } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const mine = { summary: 'Prints a word', usage: 'mine', main: (sys: System) => sys.print('mine') };
 const pluginNamed = (name: string) =>

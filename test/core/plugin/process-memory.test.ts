@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { FILES, SEPARATE, STUCK } from './process-memory.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-memory-'));

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { project } from '../../plugins/node/support.ts';
+import { play } from '../../support/play.ts';
 
 /** Each process searches for 5 s. Then that of m1 leads, and that of m2 has the state `other`. */
 function clusterOf(states: readonly string[], other: string) {

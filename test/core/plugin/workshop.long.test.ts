@@ -1,7 +1,8 @@
 /** Runs the features of a third-party plugin: configuration, roles, checks and faults. */
 
 import { describe, expect, test } from 'vitest';
-import { type PlayedRun, play } from '../../../features/test-api/index.ts';
+import type { PlayedRun } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { workshop } from './workshop.ts';
 
 interface Given {

@@ -12,8 +12,8 @@ const EMPTY = { vacuous: [] as VacuousCheck[] };
 const code = 'check/nothing-to-check';
 
 test.each<Note>([
-  createNote('c', 'check/too-soon:across-lists', {}, at),
-  { ...createNote('c', code, {}, at), isMinor: true },
+  createNote('c', 'check/too-soon', {}, at),
+  { ...createNote('c', code, {}, at), effect: 'informs' },
   idleNote('i', 'm'),
 ])('a note is read back from JSON: $code', (note) => {
   expect(readNotes(JSON.parse(JSON.stringify(withNotes(EMPTY, [note]))))).toEqual([note]);

@@ -1,15 +1,16 @@
-/** Runs the examples in the modules of the strict rules. */
+/** Runs the examples in the modules of the rules. */
 
+import { hasRunToEnd } from '../../../core/result/verdict.ts';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../core/base/errors/message.ts';
 import type { Note } from '../../../core/result/note.ts';
 import { readNotes } from '../../../core/result/stored-notes.ts';
 import { CORE_RULES } from '../../../core/rules/index.ts';
 import { Judge, noteKey } from '../../../core/rules/judge.ts';
-import { failingLevel, nameOfRule } from '../../../core/rules/levels.ts';
 import type { Example, Rule } from '../../../core/rules/rule.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { loadRuleModules } from '../../../tools/docs/rule-lists.ts';
+import { play } from '../../support/play.ts';
 
 const SUBJECT = { title: 'a step', at: { file: 's.yaml', line: 3, column: 1, length: 1 } };
 /** A fact that a message names, and its rule has not supplied. `${{ name }}` and `{{name}}` are the user's own text. */
@@ -17,7 +18,7 @@ const MISSING_FACT = /(?<![{$])\{\w+\}|undefined/;
 
 interface Outcome {
   readonly notes: readonly Note[];
-  readonly isRefuted: boolean;
+  readonly isWithdrawn: boolean;
 }
 
 async function outcomeOf(rule: Rule, example: Example): Promise<Outcome> {
@@ -27,9 +28,9 @@ async function outcomeOf(rule: Rule, example: Example): Promise<Outcome> {
       example.scenario.includes('cluster: {') || example.scenario.includes('cluster:\n')
         ? {}
         : { cluster: 'quorate/zookeeper' };
-    const { result } = await play(example.scenario, cluster);
-    expect(result.failure?.message).toBeUndefined();
-    return { notes: readNotes(result).filter(isOwn), isRefuted: false };
+    const { result } = await play(example.scenario, { ...cluster, strict: true });
+    expect(hasRunToEnd(result), result.failure?.message).toBe(true);
+    return { notes: readNotes(result).filter(isOwn), isWithdrawn: false };
   }
 
   const judge = new Judge({ rules: CORE_RULES.includes(rule) ? [] : [rule] });
@@ -40,43 +41,45 @@ async function outcomeOf(rule: Rule, example: Example): Promise<Outcome> {
 
   return {
     notes: judge.notes.filter(isOwn).filter((note) => isNew || !earlierNotes.includes(note)),
-    isRefuted: judge.refuted.includes(noteKey({ code: rule.code, at: SUBJECT.at })),
+    isWithdrawn: judge.withdrawn.includes(noteKey({ code: rule.code, at: SUBJECT.at })),
   };
 }
 
 describe.for(await loadRuleModules())('$rule.code', ({ file, rule, examples }) => {
   test.for(examples)('$shows', async (example) => {
     const { gives } = example;
-    const { notes, isRefuted } = await outcomeOf(rule, example);
+    const { notes, isWithdrawn } = await outcomeOf(rule, example);
 
-    expect(isRefuted).toBe(gives === 'refutation');
+    expect(isWithdrawn).toBe(gives === 'withdrawal');
     if (typeof gives === 'string') return expect(notes).toEqual([]);
 
     expect(notes).toHaveLength(1);
-    const { rule: name, message, hint = '', isMinor = false } = notes[0]!;
+    const { effect, message, hint = '' } = notes[0]!;
     const text = `${english(message)}. ${english(hint)}`;
-    expect({ name, isMinor }).toEqual({
-      name: nameOfRule(rule, gives.case),
-      isMinor: gives.isMinor ?? false,
-    });
+    const unlessMinor = gives.isRefutation ? 'refutes' : rule.effect;
+    expect(effect).toBe(gives.isMinor ? 'informs' : unlessMinor);
     expect(text).toContain(gives.says);
     expect(text).not.toMatch(MISSING_FACT);
     expect([english(message), english(hint)]).not.toContain('');
   });
 
-  test('has an example for each of its cases, and one that passes', () => {
-    const noted = examples.flatMap(({ gives }) => (typeof gives === 'string' ? [] : gives));
-    const cases = [undefined, ...Object.keys(rule.cases ?? {})];
-    const failing = noted.filter(
-      (note) => failingLevel({ ...note, rule: nameOfRule(rule, note.case) }) < Infinity,
+  test('has an example with its effect, and one without', () => {
+    const withEffect = examples.filter(
+      ({ gives }) => typeof gives !== 'string' && !gives.isMinor && !gives.isRefutation,
     );
 
-    expect(new Set((rule.level === 'informs' ? noted : failing).map((note) => note.case))).toEqual(
-      new Set(cases),
-    );
-    expect(examples.length).toBeGreaterThan(
-      rule.level === 'informs' ? noted.length : failing.length,
-    );
+    expect(withEffect.length).toBeGreaterThan(0);
+    expect(examples.length).toBeGreaterThan(withEffect.length);
     expect(file.endsWith(`/${rule.code.split('/')[1]}.ts`)).toBe(true);
+  });
+
+  test('says why, if it only informs', () => {
+    const [header] = readFileSync(file, 'utf8').replaceAll('\n *', '').split('*/');
+    const informs = examples.some(({ gives }) => typeof gives !== 'string' && gives.isMinor);
+    if (rule.effect === 'informs' || informs) expect(header).toContain('only informs');
+  });
+
+  test('does not advise a waiver, if it refutes', () => {
+    if (rule.effect === 'refutes') expect(rule.hint).not.toContain('without');
   });
 });

@@ -1,8 +1,8 @@
-/** An event or a field that its plugin does not declare gets a note, which fails strict level 3 if it can hide something. */
+/** An event or a field that its plugin does not declare gets a note, which is a doubt if it can hide something. */
 
 import { expect, test } from 'vitest';
 import { definePlugin, type System } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = { plugins: ['./test/fixtures/plugin-bugs/till.ts'], hosts: ['m1'] };
 const scenario = (run: string) => ({ cluster, timeline: [{ host: 'm1', run }] });
@@ -17,20 +17,17 @@ test.each([
   ['paid', { sum: 1 }, 'check/undeclared-field', false],
   ['paid', { amount: 1, ntoe: 'x' }, 'check/undeclared-field', false],
   ['paid', { amount: 1, customer: 'x' }, 'check/undeclared-field', true],
-])(
-  'emitting %s with %j gets the note %s, and passes level 3: %s',
-  async (name, data, code, passed) => {
-    const { result } = await play(scenario(`emit ${name} '${JSON.stringify(data)}'`), {
-      strictLevel: 3,
-    });
-    expect([result.vacuous[0]?.code, result.passed]).toEqual([code, passed]);
-  },
-);
+])('emitting %s with %j gets the note %s, and passes: %s', async (name, data, code, passed) => {
+  const { result } = await play(scenario(`emit ${name} '${JSON.stringify(data)}'`), {
+    strict: true,
+  });
+  expect([result.vacuous[0]?.code, result.passed]).toEqual([code, passed]);
+});
 
-test('the note for an undeclared event gives the line and the nearest name, and passes level 2', async () => {
-  const { result } = await play(scenario('pay; pay'), { strictLevel: 2 });
+test('the note for an undeclared event gives the line and the nearest name', async () => {
+  const { result } = await play(scenario('pay; pay'), { strict: true });
   const why = expect.stringContaining('`payed` (till.ts:15)');
-  expect(result).toMatchObject({ passed: true, vacuous: [{ why, hint: 'did you mean `paid`?' }] });
+  expect(result).toMatchObject({ passed: false, vacuous: [{ why, hint: 'did you mean `paid`?' }] });
 });
 
 test('the note is only informational if the plugin declares no events', async () => {
@@ -38,6 +35,6 @@ test('the note is only informational if the plugin declares no events', async ()
   const commands = { mark: { summary: 'Marks the trace', usage: 'mark', main } };
   const plugins = [definePlugin({ name: 'marks', summary: 'Marks the trace', commands })];
   const source = { ...scenario('mark'), cluster: { plugins: [], hosts: ['m1'] } };
-  const { result } = await play(source, { plugins, strictLevel: 3 });
+  const { result } = await play(source, { plugins, strict: true });
   expect(result).toMatchObject({ passed: true, vacuous: [{ code: 'check/undeclared-event' }] });
 });

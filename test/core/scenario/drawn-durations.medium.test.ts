@@ -6,7 +6,7 @@ import { planComparison } from '../../../cli/commands/compare/plan.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';
 import { tempProject } from '../../support/temp-project.ts';
 

@@ -1,7 +1,7 @@
 /** Features that are not modelled are recorded, and never count as a failure of the real software. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = { plugins: ['linux'], hosts: ['m1', 'm2'] };
 

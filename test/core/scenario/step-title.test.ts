@@ -7,8 +7,8 @@ import {
   translatableTitle,
   withStoredSubject,
 } from '../../../core/scenario/step-title.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { play } from '../../support/play.ts';
 
 const FILE_EXISTS = { file: '/f', host: 'a', exists: true };
 const { steps } = (

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { definePlugin } from '../../../core/plugin/index.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const MINUTE_US = 60_000_000;
 const cluster = { hosts: ['m1'] };

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { acknowledgedSurvive } from '../../../plugins/hbase/invariants/acknowledged-survive.ts';
 import { lastReplicaKept } from '../../../plugins/hdfs-ha/invariants/last-replica-kept.ts';
+import { play } from '../../support/play.ts';
 
 const DATA = '/root/zookeeper-3.8.4/data/version-2';
 const SERVERS = ['m1', 'm2', 'm3'];

@@ -1,7 +1,7 @@
 /** `batch` beside `each`. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const hosts = ['a', 'b', 'c', 'd', 'e'];
 const steps = [{ host: 'h', run: 'if [ $(hostname) = a ]; then sleep 20; else sleep 10; fi' }];

@@ -1,7 +1,7 @@
 /** Faults can select every process that `jps` prints. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const COMMANDS = [
   'zkCli.sh -server m1:2181',

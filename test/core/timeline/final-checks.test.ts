@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { truncateAtLine } from '../../../core/runner/up-to-line.ts';
 import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play, playAsFile } from '../../support/play.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';
 import { LIT, verdictOf } from './lamp.ts';
 
@@ -89,12 +89,6 @@ test.each([
   await expect(playEnd({ steps: [step] })).rejects.toThrow('cannot be used with `eventually`');
 });
 
-test('a vacuous check keeps its note when it moves to `eventually`', async () => {
-  const steps = ['{ host: m1, run: turn on }', '{ fault: power-off, host: m2 }'];
-  const end = `eventually: { steps: [{ expect: ${LIT}, within: 5s }] }`;
-  expect(await verdictOf(steps, end)).toBe('passed check/held-before-fault');
-});
-
 test("running up to a final check's line selects the whole scenario", async () => {
   const scenario = await scenarioOf('  - wait: 1s\neventually: { file: /a, host: m1 }\nseed: 2');
   expect(truncateAtLine(scenario, 6)).toEqual({ scenario, cut: undefined });
@@ -120,7 +114,7 @@ test("the report's heading names the final check that failed unexpectedly", asyn
 test('an `eventually` that only waits does not count as a check', async () => {
   const timeline = [{ fault: 'power-off', host: 'm2' }];
   const playStrict = (...steps: object[]) =>
-    play({ cluster: { hosts: ['m1', 'm2'] }, timeline, eventually: { steps } }, { strict: true });
+    playAsFile({ cluster: { hosts: ['m1', 'm2'] }, timeline, eventually: { steps } });
   (await playStrict({ wait: '1s' })).expectFailed('check/no-checks');
   (await playStrict({ wait: '1s' }, { expect: file('/etc/hosts') })).expectPassed();
 });

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const HDFS = { hosts: { m1: { roles: ['NameNode'] }, w1: { roles: ['DataNode'] } } };
 const put = { host: 'w1', run: 'hdfs dfs -put /etc/hosts /f' };

@@ -2,7 +2,7 @@
 
 import { definePlugin, t } from '../../../core/plugin/index.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 /** `dim` is on by the letter of the check, and `dark` is off; both are doubted. */
 const VERDICTS: Readonly<Record<string, object>> = {

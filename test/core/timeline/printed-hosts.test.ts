@@ -1,7 +1,7 @@
 /** A host as a text that a command has printed. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = {
   hosts: { 'm1.example.com': {}, m2: { ip: '10.0.0.2' }, m3: { aliases: ['nn'] } },

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { project } from '../../plugins/node/support.ts';
+import { play } from '../../support/play.ts';
 
 const ROUNDS = 12;
 const CLUSTER = { hosts: { 'z[1:3]': { roles: 'QuorumPeerMain' } } };

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { SIZE_LIMITS, type SizeLimit } from '../../../core/base/errors/limits.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test.each<[string, SizeLimit]>([
   ['seq 1 1000000000', 'sequence'],

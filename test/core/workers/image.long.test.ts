@@ -1,7 +1,7 @@
 /** A file of the cluster that no disk can hold is the user's mistake, in every executor. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const below = (conf: object) => ({ cluster: { hosts: ['z1'], conf }, timeline: [{ wait: '1s' }] });
 

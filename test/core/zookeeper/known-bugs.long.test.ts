@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { System } from '../../../core/simulator/host/system.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { ensemble } from './ensemble.ts';
 
 const int = (value: number) => (value >>> 0).toString(16).padStart(8, '0');

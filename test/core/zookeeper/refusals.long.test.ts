@@ -1,7 +1,7 @@
 /** What keeps a real ZooKeeper from serving keeps ours from it too, or the result says that it may. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const CONF = '/root/zookeeper-3.8.4/conf';
 const DATA = '/tmp/zookeeper/version-2';

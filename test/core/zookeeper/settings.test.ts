@@ -6,8 +6,8 @@ import {
   HARMLESS_PROPERTIES,
   isNotedProperty,
 } from '../../../core/zookeeper/unmodelled-properties.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { zooCfg } from '../../../plugins/zookeeper/zoo-cfg.ts';
+import { play } from '../../support/play.ts';
 import { REAL_PROPERTIES } from './real-properties.ts';
 
 async function played(flags: string, ...timeline: readonly object[]) {

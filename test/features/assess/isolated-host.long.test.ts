@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('the wait of an ApplicationMaster on an isolated host does not explain the outage of its job', async () => {
   const expiries = {

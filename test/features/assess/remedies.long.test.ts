@@ -1,8 +1,8 @@
 /** `quorate assess` removes what blocks a row before it lowers any timeout. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { start } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 import { HA, HA_HDFS, PLAIN_HDFS, project, SMALL_HA } from './project.ts';
 
 const SSH_ONLY = {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { imported } from './support.ts';
 
 const compose = (fields: string) => `services: { zk: { image: 'zookeeper:3.8.4', ${fields} } }`;

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { imported } from './support.ts';
 
 test('each pod has the names of its Service, and those that the files use', async () => {

@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { start } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 
 /** A child without the environment, and a daemon that has also left its session and lost its parent, like Redis. */
 const COMMAND = `

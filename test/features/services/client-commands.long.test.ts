@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('the clock runs while a client command starts', async () => {
   // The keeper cannot start `Client` while it is frozen, and only a later step can thaw it.

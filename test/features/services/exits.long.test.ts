@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { IDLE, ONE, playMember, TWO } from './support.ts';
 
 const NO_CRASH = { never: { event: 'node/crashed' } };
@@ -77,44 +77,43 @@ test.each([
   expect(result.failure?.message).toContain('Member on s1 exited with status');
 });
 
-test('level 4 notices a member that dies at a restart after which nothing waits for it', async () => {
+test('a strict run notices a member that dies at a restart after which nothing waits for it', async () => {
   const Member = {
     ...IDLE,
     command: `mkdir \${{ dir }}/lock || { sleep 0.2; exit 1; }; ${IDLE_WITHOUT_FORK}`,
   };
   const cluster = { plugins: [], programs: { Member }, hosts: ONE };
   const scenario = { cluster, timeline: [{ fault: 'restart', process: 'Member' }], ...NO_CRASH };
-  const { result } = await play(scenario, { allowCommands: true, strictLevel: 4 });
+  const { result } = await play(scenario, { allowCommands: true, strict: true });
   expect(result.vacuous.map(({ code }) => code)).toContain('check/member-exited');
   expect(result.realProcesses?.members).toMatchObject([{ exit: { code: 1 } }]);
 });
 
-async function failureAt(strictLevel: 3 | 4 | 5, programs: object, timeline: readonly object[]) {
+async function failureOf(programs: object, timeline: readonly object[]) {
   const without = [{ warning: 'check/machine-too-slow', because: 'no limit is close' }];
   const cluster = { plugins: [], programs, hosts: ONE, without };
-  const { result } = await play({ cluster, timeline }, { allowCommands: true, strictLevel });
+  const { result } = await play({ cluster, timeline }, { allowCommands: true, strict: true });
   return result.failure?.by ?? result.failure?.message;
 }
 
-test('level 4 watches a restarted member even if only commands follow', async () => {
+test('a strict run watches a restarted member even if only commands follow', async () => {
   const command = `mkdir \${{ dir }}/lock || { sleep 2; exit 1; }; ${IDLE_WITHOUT_FORK}`;
   const programs = { Member: { ...IDLE, command } };
   const timeline = [
     { fault: 'restart', process: 'Member' },
     { host: 's1', run: 'echo x', expect: 'x' },
   ];
-  expect(await failureAt(3, programs, timeline)).toBeUndefined();
-  expect(await failureAt(4, programs, timeline)).toBe('check/member-exited');
+  expect(await failureOf(programs, timeline)).toBe('check/member-exited');
 });
 
 test.each([
   ['./no-such-client', 'check/script-incomplete'],
   ['/dev/null', 'check/script-incomplete'],
   ['false', undefined],
-])('the refusal of the client `%s` fails level 5 by %s', async (command, code) => {
+])('the refusal of the client `%s` fails by %s', async (command, code) => {
   const programs = { Member: IDLE, Client: { command } };
   const timeline = [{ host: 's1', run: 'Client 2> /dev/null || echo no', expect: 'no' }];
-  expect(await failureAt(5, programs, timeline)).toBe(code);
+  expect(await failureOf(programs, timeline)).toBe(code);
 });
 
 test('the note names every member of the program that has exited', async () => {
@@ -158,14 +157,12 @@ test('a check does not excuse an exit that came before its cause', async () => {
       gone,
     ];
     const cluster = { programs: { Member: { command: 'sleep 1; echo bye; exit 3' } }, hosts: ONE };
-    const run = await play({ cluster, timeline }, { allowCommands: true, strictLevel: 1 });
-    return run.result.vacuous.filter(({ isMinor }) => !isMinor).map(({ rule }) => rule);
+    const run = await play({ cluster, timeline }, { allowCommands: true, strict: true });
+    return run.result.vacuous.filter(({ effect }) => effect !== 'informs').map(({ code }) => code);
   };
 
-  expect(await rulesOf(GONE)).toContain('check/member-exited:before-cause');
-  expect(await rulesOf({ ...GONE, since: 'first' })).not.toContain(
-    'check/member-exited:before-cause',
-  );
+  expect(await rulesOf(GONE)).toContain('check/member-exited');
+  expect(await rulesOf({ ...GONE, since: 'first' })).not.toContain('check/member-exited');
 });
 
 test('a check that any one exit satisfies excuses none of several', async () => {

@@ -47,7 +47,7 @@ function unpacked(page: string): string {
 }
 
 test('a run that a note fails keeps its reason, faults, commands and data, but no secret', async () => {
-  const { code, stdout, has, read } = await runKept(WRITES_DATA, '--strict-level', '3');
+  const { code, stdout, has, read } = await runKept(WRITES_DATA, '--strict');
   expect(code, stdout).toBe(1);
   expect(stdout).toContain('logs/test');
 
@@ -138,7 +138,7 @@ test('the summary lists commands among the faults, and the directory has the mas
 
 test('a declared key that a member prints or stores is not kept', async () => {
   const prelude = 'echo uses $PAYMENT_KEY | tee ${{ data }}/key';
-  const { has, read } = await runKept(prelude, '--strict-level', '3');
+  const { has, read } = await runKept(prelude, '--strict');
 
   expect(read('s1/Member.log')).toContain('uses …');
   expect(has('s1/data/key')).toBe(false);

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 import { IDLE, logs, ONE, playMember, TWO } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-members-'));
@@ -118,22 +118,10 @@ test('a lag after the final checks does not count, since no limit is running', a
   const timeline = [{ fault: 'slow/stall', for: '500ms' }, { expect: { count: 'Member', is: 1 } }];
   const { result } = await play(
     { cluster, timeline },
-    { allowCommands: true, plugins, strictLevel: 4 },
+    { allowCommands: true, plugins, strict: true },
   );
   expect(end).toHaveBeenCalled();
   expect(result.realProcesses!.lagMs).toBeLessThan(1_800);
-});
-
-test('strict level 3 fails a check that only a replay could confirm', async () => {
-  const cluster = { plugins: [], programs: { Member: IDLE }, hosts: TWO };
-  const timeline = [
-    { fault: 'kill', process: 'Member', host: 's1' },
-    { wait: '10ms' },
-    { expect: { role: 'Member', host: 's2', is: 'up' } },
-  ];
-  const { result } = await play({ cluster, timeline }, { allowCommands: true, strictLevel: 3 });
-  expect(result.passed).toBe(false);
-  expect(result.vacuous.map(({ code }) => code)).toContain('check/not-verified');
 });
 
 describe('a fault that cannot reach real processes', () => {

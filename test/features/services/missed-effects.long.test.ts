@@ -2,15 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../core/plugin/index.ts';
-import { failingLevel } from '../../../core/rules/levels.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const TRAFFIC = 'check/member-traffic';
 const DISK = 'check/real-disk';
 
 type Begin = (world: FaultWorld) => void;
 
-/** Returns the code and the strict level of each note about a missed effect. */
+/** Returns the code and the effect of each note about a missed effect. */
 async function notesOf(timeline: readonly object[], begin: Begin = () => {}) {
   const harm = { summary: 'Harms', options: {}, example: { fault: 'harm' }, begin };
   const plugins = [definePlugin({ name: 'own', summary: 'Has a fault', faults: { harm } })];
@@ -25,7 +24,7 @@ async function notesOf(timeline: readonly object[], begin: Begin = () => {}) {
   expect(result.failure).toBeUndefined();
   return result.vacuous
     .filter(({ code }) => code === TRAFFIC || code === DISK)
-    .flatMap((note) => [note.code, failingLevel(note)]);
+    .flatMap((note) => [note.code, note.effect]);
 }
 
 test.each<[string, string, (world: FaultWorld, host: string) => void]>([
@@ -39,7 +38,7 @@ test.each<[string, string, (world: FaultWorld, host: string) => void]>([
   ['the power', DISK, (world, host) => world.power(host, false)],
 ])("a plugin's fault of %s is noted only if it misses a member", async (_, code, harm) => {
   const timeline = [{ fault: 'own/harm' }];
-  expect(await notesOf(timeline, (world) => harm(world, 's2'))).toEqual([code, 4]);
+  expect(await notesOf(timeline, (world) => harm(world, 's2'))).toEqual([code, 'doubts']);
   expect(await notesOf(timeline, (world) => harm(world, 'c1'))).toEqual([]);
 });
 
@@ -47,14 +46,14 @@ const CUT = { fault: 'partition', between: ['c1', 's1'] };
 const CLIENT = { host: 'c1', run: 'Client' };
 
 test.each([
-  ['starts during a partition', [CUT, CLIENT], [TRAFFIC, 4]],
-  ['is running already', [{ host: 'c1', run: 'Member & sleep 0.2' }, CUT], [TRAFFIC, 4]],
-  ['ignores a full disk', [{ fault: 'disk', host: 'c1', is: 'full' }, CLIENT], [DISK, 4]],
+  ['starts during a partition', [CUT, CLIENT], [TRAFFIC, 'doubts']],
+  ['is running already', [{ host: 'c1', run: 'Member & sleep 0.2' }, CUT], [TRAFFIC, 'doubts']],
+  ['ignores a full disk', [{ fault: 'disk', host: 'c1', is: 'full' }, CLIENT], [DISK, 'doubts']],
   ['runs only before and after the fault', [CLIENT, CUT, { heal: 'all' }, CLIENT], []],
 ])('a real command that %s', async (_, timeline, notes) => {
   expect(await notesOf(timeline)).toEqual(notes);
 });
 
-test('a built-in fault between members keeps its strict level', async () => {
-  expect(await notesOf([{ ...CUT, between: ['s1', 'rest'] }, CLIENT])).toEqual([TRAFFIC, 3]);
+test('a built-in fault between members is in doubt too', async () => {
+  expect(await notesOf([{ ...CUT, between: ['s1', 'rest'] }, CLIENT])).toEqual([TRAFFIC, 'doubts']);
 });

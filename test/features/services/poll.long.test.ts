@@ -1,7 +1,7 @@
 /** States that come from polling a command or URL. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { ONE, playMember } from './support.ts';
 
 const STATES = { master: { matches: '^master$' }, replica: 'replica' };

@@ -1,7 +1,6 @@
 /** A simulated command that cannot reach a real process does not prove a refusal. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../core/rules/levels.ts';
 import { IDLE, playMember, TWO } from './support.ts';
 
 const CODES = ['check/script-incomplete', 'check/real-disk'];
@@ -10,7 +9,7 @@ async function strictNotes(step: object): Promise<unknown[]> {
   const run = await playMember(IDLE, [step], TWO);
   run.expectPassed();
   return run.result.vacuous
-    .filter((note) => failingLevel(note) <= 5 && CODES.includes(note.code!))
+    .filter((note) => note.effect !== 'informs' && CODES.includes(note.code!))
     .map(({ code }) => code);
 }
 

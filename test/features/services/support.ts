@@ -1,6 +1,6 @@
 /** Plays scenarios whose only program, `Member`, is a real process. */
 
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 export const IDLE = { command: 'echo is up; sleep 600', states: { up: 'is up' } };
 export const ONE = { s1: { roles: 'Member' } };

@@ -1,7 +1,7 @@
 /** What a real process finds around it: its streams, its environment, and a check of its version. */
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { tempProject } from '../../support/temp-project.ts';
 import { IDLE, logs, ONE, playMember } from './support.ts';
 

@@ -16,7 +16,7 @@ function grade(score) {
 grade(80);
 const commands = { page: { summary: 'Pages', usage: 'page', main() {} } };
 const plugins = [{ name: 'pager', summary: 'Pages', commands }];
-await play({ cluster: { hosts: ['a'] }, timeline: [] }, { plugins, strictLevel: 1 });
+await play({ cluster: { hosts: ['a'] }, timeline: [] }, { plugins, strict: true });
 debugger;
 `;
 

@@ -43,7 +43,7 @@ test.each([
       pages = [];
       return makePager(pages);
     };
-    const run = await play({ cluster, timeline }, { plugins: [pager], strictLevel: 3 });
+    const run = await play({ cluster, timeline }, { plugins: [pager], strict: true });
     expect([run.passed, pages.length, run.events('pager/paged').length]).toEqual([
       passed,
       count,
@@ -55,24 +55,22 @@ test.each([
 test.each([
   ['a long watch', WATCHED],
   ['clients', [SERVING]],
-])('level 5 rejects a plugin object if the verdict needs %s', async (_, steps) => {
+])('a strict run rejects a plugin object if the verdict needs %s', async (_, steps) => {
   const scenario = { cluster, timeline: [PAGE, ...steps] };
   const bare = { name: 'bare', summary: 'Does nothing' };
 
-  await expect(
-    play(scenario, { plugins: [makePager, bare], strictLevel: 5 }),
-  ).rejects.toMatchObject({
+  await expect(play(scenario, { plugins: [makePager, bare], strict: true })).rejects.toMatchObject({
     code: 'plugin/needs-factory',
     message: expect.stringContaining('got `bare` without'),
   });
-  (await play(scenario, { plugins: [makePager], strictLevel: 5 })).expectPassed();
+  (await play(scenario, { plugins: [makePager], strict: true })).expectPassed();
 });
 
-test('level 5 runs a plugin object once if the verdict needs no replay', async () => {
+test('a strict run uses a plugin object once if the verdict needs no replay', async () => {
   const pages: string[] = [];
   const scenario = { cluster, timeline: [PAGE, WATCHED[1]] };
 
-  (await play(scenario, { plugins: [makePager(pages)], strictLevel: 5 })).expectPassed();
+  (await play(scenario, { plugins: [makePager(pages)], strict: true })).expectPassed();
   expect(pages).toEqual(['c1']);
 });
 
@@ -105,7 +103,7 @@ test.each([
   ['a strict rule', WATCHED],
 ])('%s gets no verdict if state outside the factory changes the run', async (_, steps) => {
   const pages: string[] = [];
-  const options = { plugins: [() => makePager(pages)], strictLevel: 3 } as const;
+  const options = { plugins: [() => makePager(pages)], strict: true } as const;
   await expect(play({ cluster, timeline: [PAGE, ...steps] }, options)).rejects.toMatchObject(
     NOT_REPEATABLE,
   );
@@ -134,14 +132,14 @@ test('there is no verdict if state outside the factory changes only what follows
     { fault: 'partition', between: ['s1', 'c1'] },
     { expect: { role: 'Store', host: 's1', is: 'up' } },
   ];
-  const playing = play({ cluster: { hosts }, timeline }, { plugins: [makeStore], strictLevel: 3 });
+  const playing = play({ cluster: { hosts }, timeline }, { plugins: [makeStore], strict: true });
   await expect(playing).rejects.toMatchObject(NOT_REPEATABLE);
 });
 
 test('replays are verified once per run', async () => {
   const pager = vi.fn(() => makePager());
   const timeline = [...WATCHED, { host: 'c1', run: 'sleep 60 && page &' }, ...WATCHED, SERVING];
-  (await play({ cluster, timeline }, { plugins: [pager], strictLevel: 4 })).expectPassed();
+  (await play({ cluster, timeline }, { plugins: [pager], strict: true })).expectPassed();
   // Verifying each replay takes 29.
   expect(pager.mock.calls.length).toBeLessThanOrEqual(20);
 });

@@ -70,7 +70,7 @@ async function expectSameVerdicts({ body, roles, timeline }: Case, options: obje
 
 const OPTIONS = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
-  strictLevel: fc.constantFrom(undefined, 1, 2, 3, 4),
+  strict: fc.boolean(),
 });
 
 /** Each kind of plugin gets one false claim, and then generated cases. */
@@ -79,7 +79,7 @@ function assertLaw(cases: fc.Arbitrary<Case>, falseClaim: Case, offset: number):
     seed: (fc.readConfigureGlobal().seed ?? 1) + offset,
     numRuns: 4,
     endOnFailure: true,
-    examples: [[falseClaim, { seed: 1, strictLevel: 3 }]],
+    examples: [[falseClaim, { seed: 1, strict: true }]],
   });
 }
 

@@ -9,14 +9,14 @@ import { definePlugin } from '../../../core/plugin/index.ts';
 import { type PlayOptions, play } from '../../../features/test-api/index.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
-/** It checks nothing, which fails at every strict level. */
+/** It checks nothing, which only a scenario that is written inside a test may do. */
 const TIMELINE = 'timeline: [{ wait: 1s }]\n';
 const SCENARIO = `cluster: { hosts: [m1] }\n${TIMELINE}`;
-const SETTINGS = 'strictLevel: 4\nuptime: 7s\nseed: 5\n';
+const SETTINGS = 'strict: false\nuptime: 7s\nseed: 5\n';
 const CONFIG = `${SETTINGS}applyToPlay: true\n`;
 
-const APPLIED = { passed: false, uptimeMs: 7_000, seed: 5 };
-const IGNORED = { passed: true, uptimeMs: undefined, seed: 1 };
+const APPLIED = { passed: true, uptimeMs: 7_000, seed: 5 };
+const IGNORED = { passed: false, uptimeMs: undefined, seed: 1 };
 
 const extra = definePlugin({ name: 'extra', summary: 'Adds nothing' });
 
@@ -29,7 +29,7 @@ test.each<[string, string, PlayOptions<readonly (typeof extra)[]>, object]>([
     { config: 'other.yaml' },
     { ...IGNORED, seed: 8 },
   ],
-  ['a file with `strict: false`', 's.yaml', { strict: false }, { ...APPLIED, passed: true }],
+  ['a file with `strict: true`', 's.yaml', { strict: true }, { ...APPLIED, passed: false }],
   [
     'a file with options',
     's.yaml',
@@ -38,7 +38,7 @@ test.each<[string, string, PlayOptions<readonly (typeof extra)[]>, object]>([
   ],
   ['a file with a plugin object', 's.yaml', { plugins: [extra] }, IGNORED],
   ['a file without a cluster', 'bare.yaml', { cluster: { hosts: ['m1'] } }, IGNORED],
-  ['text', SCENARIO, {}, IGNORED],
+  ['text', SCENARIO, {}, { ...IGNORED, passed: true }],
   ['text with `config: true`', SCENARIO, { config: true }, APPLIED],
 ])('the settings of %s', async (_, source, options, expected) => {
   const { root } = tempProject({
@@ -53,12 +53,12 @@ test.each<[string, string, PlayOptions<readonly (typeof extra)[]>, object]>([
 
 test.each([
   ['does not ask for it', SETTINGS, 1],
-  ['has a misspelt key', `${SETTINGS}strictLevl: 4\n`, 1],
+  ['has a misspelt key', `${SETTINGS}uptme: 4s\n`, 1],
   ['has a syntax error', 'seed: [', 1],
   ['declines', `${SETTINGS}applyToPlay: false\n`, 0],
   ['declines in capitals', `${SETTINGS}applyToPlay: FALSE\n`, 0],
   ['has no such settings', 'color: false\n', 0],
-])('a project that %s keeps the behaviour of 0.1.7', async (_, config, warnings) => {
+])('a project that %s gives `play` no settings', async (_, config, warnings) => {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const { root } = tempProject({ 'quorate.config.yaml': config, 's.yaml': SCENARIO });
@@ -73,15 +73,15 @@ test("a configuration and a scenario may have YAML's other spellings of a boolea
     's.yaml': `cluster: { hosts: [m1], network: { isolated: FALSE } }\n${TIMELINE}`,
   });
   const { result } = await play('s.yaml', { folder: root });
-  expect(result.failure?.message).toContain('check/no-checks');
+  expect(result.failure?.by).toBe('check/no-checks');
 });
 
 test('a misspelt setting is rejected', async () => {
   const { root } = tempProject({
-    'quorate.config.yaml': `${CONFIG}strictLevl: 4\n`,
+    'quorate.config.yaml': `${CONFIG}uptme: 4s\n`,
     's.yaml': SCENARIO,
   });
-  await expect(play('s.yaml', { folder: root })).rejects.toThrow('`strictLevel`');
+  await expect(play('s.yaml', { folder: root })).rejects.toThrow('`uptime`');
 });
 
 test.each([
@@ -105,11 +105,7 @@ test('the configuration is also read in a worker thread, as test runners use the
   expect(await once(worker, 'message').finally(() => worker.terminate())).toEqual([5]);
 });
 
-test("`strict: true` keeps the project's level, as `--strict` does", async () => {
-  const { root } = tempProject({
-    'quorate.config.yaml': CONFIG.replace('strictLevel: 4', 'strictLevel: 5'),
-    's.yaml': 'cluster: { hosts: [m1] }\ntimeline: [{ host: m1, run: psql, exit: nonzero }]\n',
-  });
-  expect((await play('s.yaml', { folder: root, strictLevel: 1 })).passed).toBe(true);
-  expect((await play('s.yaml', { folder: root, strict: true })).passed).toBe(false);
+test('`strictLevel` means `strict`', async () => {
+  const { root } = tempProject({ 'quorate.config.yaml': CONFIG, 's.yaml': SCENARIO });
+  expect((await play('s.yaml', { folder: root, strictLevel: 1 })).passed).toBe(false);
 });

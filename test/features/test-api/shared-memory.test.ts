@@ -10,7 +10,7 @@ async function playWith(programs: object, more: object = {}) {
   const cluster = { plugins: [], hosts: ['m1'], ...more };
   const scenario = { cluster, start: 'bare', timeline: [{ host: 'm1', run: 'uname' }] };
   const plugins = [{ name: 'notes', summary: 'Notes', ...programs }];
-  return (await play(scenario, { plugins, strictLevel: 2 })).expectPassed();
+  return (await play(scenario, { plugins, strict: true })).expectPassed();
 }
 
 test('a plugin object with a program gets a note, which is neither a warning nor a strict failure', async () => {

@@ -10,10 +10,10 @@ import type { Failure } from '../../../core/result/failure.ts';
 import type { OutageResult } from '../../../core/result/outage.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { CommandResult } from '../../../core/result/step.ts';
+import { isHistoryUndecided } from '../../../core/result/verdict.ts';
 import {
   extractFailureFacts,
   faultFacts,
-  isUndecided,
   outageFacts,
   outputLines,
   type Phase,
@@ -124,7 +124,7 @@ describe('the facts', () => {
 
 test('only a history that proves nothing is undecided', () => {
   const kinds = ['history/no-write', 'history/no-read', 'history/undecided', 'linearizability'];
-  expect([...kinds.map((kind) => failure({ kind })), undefined].map(isUndecided)).toEqual([
+  expect([...kinds.map((kind) => failure({ kind })), undefined].map(isHistoryUndecided)).toEqual([
     true,
     true,
     true,

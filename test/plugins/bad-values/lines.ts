@@ -2,7 +2,7 @@
 
 import type { CommandResult } from '../../../core/result/step.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const BAD_VALUES = [
   'x',

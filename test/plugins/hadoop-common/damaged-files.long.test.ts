@@ -4,7 +4,7 @@
  */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 /** The daemon starts, and this command then succeeds. A plain text is what it logs instead of serving. */
 type Outcome = string | { readonly serves: string };

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const HA = resolve('clusters/ha-hdfs/cluster.yaml');
 const logged = (log: string, host: string, contains: string) => ({

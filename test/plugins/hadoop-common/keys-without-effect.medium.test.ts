@@ -1,7 +1,6 @@
 /** Every key of Apache's releases is modelled, declared harmless, or noted in the result. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { CORE_SITE } from '../../../plugins/hadoop-common/conf/hadoop-site.ts';
 import {
   affectsRecovery,
@@ -11,6 +10,7 @@ import { HBASE_SITE } from '../../../plugins/hbase/conf/places.ts';
 import { HDFS_SITE } from '../../../plugins/hdfs-ha/keys/index.ts';
 import { MAPRED_SITE } from '../../../plugins/mapreduce/keys.ts';
 import { CAPACITY_SCHEDULER, YARN_SITE } from '../../../plugins/yarn-ha/keys/index.ts';
+import { play } from '../../support/play.ts';
 
 const SITES = [CORE_SITE, HDFS_SITE, YARN_SITE, CAPACITY_SCHEDULER, MAPRED_SITE, HBASE_SITE];
 

@@ -6,7 +6,8 @@
 import { resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type PlayedRun, play, WrongScenario } from '../../../features/test-api/index.ts';
+import { type PlayedRun, WrongScenario } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = resolve('clusters/ha-hdfs/cluster.yaml');
 

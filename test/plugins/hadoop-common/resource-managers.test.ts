@@ -1,7 +1,7 @@
 /** A further system on the shared parts of Hadoop: its failover, and its commands. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { resourceManagers } from './resource-managers.ts';
 
 const SERVERS = {

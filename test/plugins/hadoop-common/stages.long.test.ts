@@ -1,7 +1,7 @@
 /** The stages of HDFS: by real commands, for one pair, three NameNodes, two nameservices, and by hand. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const PLUGINS = ['zookeeper', 'hadoop-common', 'journalnode', 'hdfs-ha'];
 const PROVIDER = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';

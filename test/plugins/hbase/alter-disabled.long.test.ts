@@ -1,7 +1,7 @@
 /** As on real HBase 2.5.13, the master counts no regions of a disabled table. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('`alter` has no region to update in a disabled table', async () => {
   const stdin = "create 't', 'f'\ndisable 't'\nalter 't', {NAME => 'f', TTL => 60}\n";

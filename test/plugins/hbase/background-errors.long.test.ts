@@ -1,7 +1,7 @@
 /** Which errors of background tasks end a server of HBase, and by which names the servers are known. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function passes(timeline: readonly object[], keys: object = {}): Promise<void> {
   const cluster = {

@@ -1,8 +1,8 @@
 /** What masters and RegionServers say about their waits. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { finalConditions } from '../../support/final-conditions.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = {
   hosts: {

@@ -1,7 +1,7 @@
 /** What operators delete or misconfigure in HBase: who ends, who waits, and what brings the cluster back. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { check, fails, on, resultOf, type Step, shell } from './situations.ts';
 
 const SITE = '$HBASE_HOME/conf/hbase-site.xml';

@@ -1,7 +1,7 @@
 /** The files that HBase reads when a master starts or a region opens: missing, empty, and cut short. */
 
 import { describe, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = {
   plugins: ['zookeeper', 'hdfs-ha', 'hbase'],

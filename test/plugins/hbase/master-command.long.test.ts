@@ -1,7 +1,7 @@
 /** `hbase master stop` and `hbase master clear` connect to ZooKeeper in different ways. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SHUTDOWN = 'hbase master stop --shutDownCluster';
 const CLEANUP = { contains: 'clean znode for master' };

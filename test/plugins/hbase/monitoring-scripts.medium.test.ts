@@ -1,7 +1,7 @@
 /** What monitoring and maintenance scripts ask of a running cluster. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SERVER_BEAN = 'Hadoop:service=HBase,name=RegionServer,sub=Server';
 

@@ -1,7 +1,7 @@
 /** When the master moves regions, and to which servers. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = {
   hosts: {

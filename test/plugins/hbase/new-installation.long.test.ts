@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { play } from '../../../features/test-api/index.ts';
 import { failureText } from '../../support/failure-text.ts';
+import { play } from '../../support/play.ts';
 
 const scenarioOf = (...steps: string[]) => `
 cluster:

@@ -1,7 +1,7 @@
 /** HBase of an old release, next to an old ZooKeeper. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('`hbase zkcli` keeps its own client, and a log split notes the old default', async () => {
   const cluster = { extends: 'quorate/hbase', software: { hbase: '2.2.3', zookeeper: '3.4.14' } };

@@ -1,8 +1,8 @@
 /** Environment files may name paths that only the user's own hosts have. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { NO_SANDBOX, runLaunchers } from '../../support/launchers.ts';
+import { play } from '../../support/play.ts';
 import { SANDBOX, START_DAEMONS } from './script-host.ts';
 
 const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'HRegionServer'];

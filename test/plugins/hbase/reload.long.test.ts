@@ -1,7 +1,7 @@
 /** `graceful_stop.sh --reload`: the first move back races against the restarted server's first report to the master. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SEEDS = [1, 2, 3, 4];
 const shell = (commands: string) => `echo "${commands}" | hbase shell -n`;

@@ -1,7 +1,7 @@
 /** A change to a table that has begun is not rolled back: the master tries a failed step again. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const shell = (lines: string) => `echo "${lines}" | hbase shell -n`;
 const TABLES = '/hbase/data/default';

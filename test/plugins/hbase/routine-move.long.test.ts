@@ -1,7 +1,7 @@
 /** The watch overlooks the moment for which a move closes a region. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const shell = (line: string) => `echo "${line}" | hbase shell -n`;
 
@@ -31,7 +31,7 @@ async function watchDuring(line: string) {
     { fault: 'delay', between: ['c1', 'm1'], by: '1ms' },
     { expect: [{ regions: 't', open: 1 }, { row: 'r', table: 't' }, { cluster: 'redundant' }] },
   ];
-  return play({ cluster, uptime: '0s', timeline }, { strictLevel: 4 });
+  return play({ cluster, uptime: '0s', timeline }, { strict: true });
 }
 
 test('moves with and without a target fail no check, and leave no note open', async () => {

@@ -1,7 +1,7 @@
 /** A run names the bugs in HBase's scripts, on the releases that have them. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function resultOf(hbase: string, run: string) {
   const scenario = `

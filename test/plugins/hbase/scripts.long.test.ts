@@ -1,8 +1,8 @@
 /** `script-cases.json` records what the scripts of Apache HBase 2.5.13 did in the sandbox. Ours must do the same. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { NO_SANDBOX, runLaunchers } from '../../support/launchers.ts';
+import { play } from '../../support/play.ts';
 import CASES from './script-cases.json' with { type: 'json' };
 import { caseScript, observationOf, SANDBOX, START_DAEMONS } from './script-host.ts';
 

@@ -2,9 +2,9 @@
 
 import { fileURLToPath } from 'node:url';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { play } from '../../../features/test-api/index.ts';
 import hbaseTest from '../../fixtures/plugins/hbase-test.ts';
 import hdfsTest from '../../fixtures/plugins/hdfs-test.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = fileURLToPath(new URL('../../../clusters/hbase/cluster.yaml', import.meta.url));
 

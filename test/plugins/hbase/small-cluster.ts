@@ -1,6 +1,6 @@
 /** The smallest cluster in which a region can move, and steps for it. */
 
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 export function smallCluster(site: object = {}, more: object = {}) {
   return {

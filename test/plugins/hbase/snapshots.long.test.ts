@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = fileURLToPath(new URL('../../../clusters/hbase/cluster.yaml', import.meta.url));
 

@@ -1,7 +1,7 @@
 /** What the master and the RegionServers take from znodes, beyond the deletions of test/real/znodes. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = {
   hosts: {

@@ -1,7 +1,7 @@
 /** Accesses that succeed here, but that the real HDFS or its host may deny, have a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = {
   plugins: ['hdfs-ha'],

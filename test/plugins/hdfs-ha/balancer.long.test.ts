@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import {
   BalancerParameters,
   USAGE,
 } from '../../../plugins/hdfs-ha/commands/balancer/parameters.ts';
 import { MovePlan } from '../../../plugins/hdfs-ha/commands/balancer/plan.ts';
 import { apartFromHelp } from '../../support/help.ts';
+import { play } from '../../support/play.ts';
 import { on, onPair } from './pair.ts';
 
 interface Recorded {

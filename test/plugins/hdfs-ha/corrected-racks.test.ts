@@ -1,7 +1,7 @@
 /** When a NameNode learns of a corrected rack. Hadoop 3.3.6's `TableMapping` was run for the cases of a table. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const TABLE = {
   'net.topology.node.switch.mapping.impl': 'org.apache.hadoop.net.TableMapping',

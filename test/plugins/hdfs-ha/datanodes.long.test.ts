@@ -1,7 +1,7 @@
 /** DataNodes and those who write to and read from them, in whole clusters under real commands. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const LOG = (host: string) => `/root/hadoop-3.3.6/logs/hadoop-root-datanode-${host}.log`;
 

@@ -1,7 +1,7 @@
 /** A condition about disk space gives its operands, and names a property only if another value would help. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const HOSTS = {
   nn: { roles: ['NameNode', 'ResourceManager'] },

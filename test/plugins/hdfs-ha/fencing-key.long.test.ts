@@ -1,7 +1,7 @@
 /** The installation supplies a fencing key, but not in place of a file that cannot be one. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test.each([
   ['/root/.ssh/id_rsa.pub', 'invalid privatekey'],

@@ -1,7 +1,7 @@
 /** Daemons refuse files and peers of another namespace or layout, and a wrong checkpoint does not pass. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = {
   plugins: ['hdfs-ha'],

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { parseJournalUri } from '../../../plugins/journalnode/client/journal-uri.ts';
+import { play } from '../../support/play.ts';
 
 test.each([
   ['hbase', 'hbase.rootdir', 'hdfs://main_store/hbase', true],

@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import type { FailoverResult } from '../../../features/rehearse/rehearsal.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 
 type Step = Readonly<Record<string, unknown>>;
 

@@ -4,7 +4,8 @@
  */
 
 import { defineFault, definePlugin, t } from 'quorate/plugin';
-import { type PlayedRun, play } from '../../../features/test-api/index.ts';
+import type { PlayedRun } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 type Keys = Readonly<Record<string, string | number>>;
 

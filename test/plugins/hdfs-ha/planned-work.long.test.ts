@@ -1,8 +1,8 @@
 /** Decommissioning, the maintenance state and rolling upgrades where they go wrong. The examples in `clusters/ha-hdfs` show them going well. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { JSON_HOSTS_PROVIDER } from '../../../plugins/hadoop-common/api.ts';
+import { play } from '../../support/play.ts';
 
 const on = (host: string, run: string, more: object = {}) => ({ host, run, ...more });
 const says = (...contains: string[]) => ({ expect: { output: { contains } } });

@@ -1,7 +1,7 @@
 /** Defaults that changed in Hadoop 3.4 through new properties. Each case has a twin with 3.3. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function expectPass(hadoop: string, hdfsSite: object, step: object): Promise<void> {
   const cluster = {

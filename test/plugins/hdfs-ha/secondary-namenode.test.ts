@@ -1,7 +1,7 @@
 /** The SecondaryNameNode, as it was recorded on Hadoop 3.3.6, and commands that old books type. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const ONE_HOST = {
   plugins: ['hdfs-ha'],

@@ -1,7 +1,7 @@
 /** Where a real HDFS fails, a run either fails too or gets a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 type Step = Readonly<Record<string, unknown>>;
 

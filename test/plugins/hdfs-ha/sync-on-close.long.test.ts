@@ -1,7 +1,7 @@
 /** A run names `dfs.datanode.synconclose` if that has decided whether data survived, and only then. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
 const KEY = 'dfs.datanode.synconclose';
@@ -48,7 +48,7 @@ test.each([
 
 test('a strict sweep names the key, and passes', async () => {
   const { run } = tempProject({ 's.yaml': scenario(true) });
-  const { code, stdout } = await run('run --seeds 1..2 --strict-level 4 -j 1');
+  const { code, stdout } = await run('run --seeds 1..2 --strict -j 1');
   expect(stdout).toMatch(new RegExp(`seed \\d: .*${KEY}`));
   expect(code).toBe(0);
   expect((await run('run --reporter dot')).stdout).toContain(KEY);

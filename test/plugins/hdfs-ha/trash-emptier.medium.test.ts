@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const trash = (keys: object) => ({ 'core-site.xml': keys });
 const shows = (matcher: object) => ({ host: 'c1', run: 'hdfs dfs -ls -R /user', expect: matcher });

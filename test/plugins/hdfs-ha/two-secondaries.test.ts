@@ -1,7 +1,7 @@
 /** Each nameservice has a SecondaryNameNode of its own. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('both NameNodes get checkpoints, also from a SecondaryNameNode beside the other one', async () => {
   const site = {

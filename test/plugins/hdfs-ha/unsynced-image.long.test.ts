@@ -1,7 +1,7 @@
 /** A real NameNode does not sync the image that it saves (test/real/power-cuts/hdfs-new-image.yaml). */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SAVE = { host: 'm1', run: 'hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace' };
 const POWER_OFF = { fault: 'power-off', host: 'm1' };

@@ -1,7 +1,7 @@
 /** ViewFS is not modelled, and each way to it says so. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const clusterWith = (keys: Record<string, string>) => ({
   hosts: { m1: { roles: ['NameNode'] } },

@@ -1,7 +1,7 @@
 /** When a JournalNode counts for `cluster: whole` and toward the write quorum. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = 'quorate/hdfs-ha';
 const rollEdits = { host: 'c1', run: 'hdfs dfsadmin -rollEdits' };
@@ -65,17 +65,17 @@ test('a failure names the JournalNodes that are out of sync', async () => {
   ).toHaveLength(2);
 });
 
-test('only strict level 2 doubts an active NameNode whose JournalNodes are out of sync', async () => {
+test('a strict run doubts an active NameNode whose JournalNodes are out of sync', async () => {
   const active = [
     { count: 'active NameNode', is: 1 },
     { role: 'any NameNode', is: 'active' },
   ];
   const checks = active.map((check) => ({ expect: check, for: '1s' }));
   const scenario = { cluster, timeline: [...restart('m2'), ...restart('m3'), ...checks] };
-  const run = await play(scenario, { strict: true });
+  const run = await play(scenario);
   run.expectPassed();
   expect(run.report()).toContain('it counts the NameNode on m1');
-  (await play(scenario, { strictLevel: 2 })).expectFailed();
+  (await play(scenario, { strict: true })).expectFailed();
 });
 
 test('a JournalNode that is formatted only for another journal is not ready', async () => {

@@ -1,7 +1,7 @@
 /** JournalNodes, NameNodes and DataNodes write on to the files that they have open, whoever owns them by then. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const USERS = ['NAMENODE', 'DATANODE', 'JOURNALNODE'].map((daemon) => `HDFS_${daemon}_USER=hdfs`);
 

@@ -1,7 +1,7 @@
 /** Logins and changes that succeed here, but may not with the real Kerberos, have a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function caveatsOf(cluster: object, ...commands: string[]): Promise<string[]> {
   const timeline = commands.map((run) => ({ host: 'm1', run }));

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { parseLifetimeMs } from '../../../core/plugin/kerberos.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { AuthToLocal } from '../../../plugins/hadoop-common/security/auth-to-local.ts';
+import { play } from '../../support/play.ts';
 
 const HOSTS = { kdc: { roles: ['KDC'] }, c1: {} };
 

@@ -1,7 +1,7 @@
 /** With Kerberos, each side checks the principal of the other against its own files. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const login = (principalKey: string, keytabKey: string, name: string) => ({
   [principalKey]: `${name}/_HOST@LAB`,

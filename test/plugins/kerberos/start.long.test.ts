@@ -1,7 +1,7 @@
 /** A cluster with Kerberos starts with manual failover, and no web server starts without its keytab. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const KEYTABS = '/etc/security/keytabs';
 const login = (principalKey: string, keytabKey: string, name: string) => ({

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { KeyFolder } from '../../../core/plugin/keys/key-facts.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { builtInRegistry } from '../../support/built-in.ts';
+import { play } from '../../support/play.ts';
 
 const FOLDER = '/srv/tested';
 const MANAGER = 'org.apache.hadoop.yarn.server.resourcemanager';

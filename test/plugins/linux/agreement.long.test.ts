@@ -1,7 +1,7 @@
 /** Cases in which a check once disagreed with the command that an operator would type. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SERVING = { expect: { cluster: 'serving' } };
 const UPLOAD = { host: 'c1', run: 'hdfs dfs -put /etc/hosts /a' };
@@ -43,7 +43,7 @@ test('a decommissioned NodeManager that is started again counts unless it is ref
     { host: 'w1', run: 'yarn --daemon start nodemanager' },
     { expect: { not: { cluster: 'whole' } }, within: '20s', for: '1m' },
   ];
-  (await play({ cluster, timeline }, { strictLevel: 4 })).expectPassed();
+  (await play({ cluster, timeline }, { strict: true })).expectPassed();
 });
 
 test.each([

@@ -3,8 +3,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: shell text is full of them
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { runSimulated } from '../../../tools/differential/simulated.ts';
+import { play } from '../../support/play.ts';
 
 const OUTPUTS = {
   "eval 'exit 3 why\necho inner'; echo same\necho next": 'next',
@@ -36,18 +36,18 @@ test('rare forms of builtins and tools are not refused', async () => {
   expect(outputs).toEqual(Object.values(OUTPUTS));
 });
 
-function playCommand(run: string, strictLevel: 4 | 5) {
+function playCommand(run: string, strict: boolean) {
   const timeline = [{ host: 'm1', run: `${run} > /dev/null && echo done`, expect: 'done' }];
   return play(
     { cluster: { plugins: ['linux'], hosts: ['m1'] }, timeline },
-    { executor: 'inline', strictLevel },
+    { executor: 'inline', strict },
   );
 }
 
 test('`tar -j` does not spend seconds on compressing a large archive', async () => {
   const run =
     'dd if=/dev/zero of=f bs=1M count=2; tar cjf t f; tar xjf t && find t -size +1M | grep t';
-  (await playCommand(run, 4)).expectPassed();
+  (await playCommand(run, false)).expectPassed();
 });
 
 test.each([
@@ -64,9 +64,9 @@ test.each([
   ["echo '#!/usr/bin/env -S bash -v' > s; chmod +x s; ./s", 'first line'],
   ['f() { (unset a); }; a=1; a=2 f', 'temporary'],
   ['test ! -N /etc/hosts', 'test -N'],
-])('`%s` is simplified, which fails only level 5', async (run, name) => {
-  (await playCommand(run, 4)).expectPassed();
+])('`%s` is simplified, which is a doubt', async (run, name) => {
+  (await playCommand(run, false)).expectPassed();
 
-  const newest = await playCommand(run, 5);
-  expect(newest.failure?.message).toContain(name);
+  const strict = await playCommand(run, true);
+  expect(strict.failure?.message).toContain(name);
 });

@@ -1,7 +1,7 @@
 /** Scripts that ask which system they are on get the answers of Debian 12. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = {
   plugins: ['zookeeper'],
@@ -25,14 +25,14 @@ test.each([
   [`${OWN}; command -v yum; which yum`, '/usr/local/bin/yum\n/usr/local/bin/yum'],
 ])('`%s` prints %j', async (run, stdout) => {
   const timeline = [{ host: 'm1', run, expect: { stdout } }];
-  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+  (await play({ cluster, timeline }, { executor: 'inline' })).expectPassed();
 });
 
-test('`update-rc.d remove` fails level 5, since a service with its own unit would ignore it', async () => {
+test('`update-rc.d remove` is in doubt, since a service with its own unit would ignore it', async () => {
   const timeline = [
     { host: 'm1', run: 'update-rc.d -f zookeeper remove; echo $?', expect: { stdout: '0' } },
   ];
-  const { result } = await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 });
+  const { result } = await play({ cluster, timeline }, { executor: 'inline', strict: true });
   expect(result.failure?.message).toContain('update-rc.d remove');
 });
 

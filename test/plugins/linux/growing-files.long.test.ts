@@ -10,8 +10,8 @@ import {
   withGrowth,
 } from '../../../core/simulator/host/control/file-answers.ts';
 import { File } from '../../../core/simulator/host/disk/file.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { TextScan } from '../../../plugins/basics/checks/text-scan.ts';
+import { play } from '../../support/play.ts';
 
 const encode = (text: string) => new TextEncoder().encode(text);
 

@@ -1,7 +1,7 @@
 /** Commands that succeed here, but may give another result on a real host, have a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function notesOf(timeline: object[], cluster: object = { hosts: ['m1'] }): Promise<string> {
   const run = await play({ cluster, timeline }, { executor: 'inline' });

@@ -1,7 +1,7 @@
 /** Options that commands accept have their effect, or the result says that they have none. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SECRET = 'touch a; chown hdfs a; chmod 600 a';
 const ANSWERS: readonly (readonly [command: string, output: string])[] = [

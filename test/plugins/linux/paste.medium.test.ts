@@ -1,7 +1,7 @@
 /** A shell that a step opens takes the step's next lines. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = { extends: 'quorate/zookeeper', 'service-accounts': true };
 const playOnM1 = (...steps: object[]) =>

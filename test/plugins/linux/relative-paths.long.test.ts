@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Plugin } from '../../../core/plugin/index.ts';
 import { BUILT_IN_PLUGINS } from '../../../core/plugin/loading/reserved.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import * as uses from './relative-path-uses.ts';
 
 const NAMES_A_PATH =

@@ -1,8 +1,8 @@
 /** A removed command is gone, and a killed script takes along the program that it has `exec`ed. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
-import { verdictsByLevel } from '../../support/strict.ts';
+import { play } from '../../support/play.ts';
+import { strictVerdict } from '../../support/strict.ts';
 
 async function passes(roles: string[], ...steps: object[]) {
   const timeline = steps.map((step) => ({ host: 'm1', ...step }));
@@ -31,7 +31,7 @@ test.each([
   - { host: m1, run: "rm /bin/fuser; echo ${line} > /root/hook.sh" }
   - { wait: 61s }
   - { expect: { count: Agent, is: 2 } }`;
-  expect(await verdictsByLevel(scenario)).toEqual(['passed', verdict]);
+  expect(await strictVerdict(scenario)).toBe(verdict);
 });
 
 const killed = (start: string, name: string, left = 0) => ({

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, type System } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const role = {
   summary: 'Runs',
@@ -15,11 +15,11 @@ const role = {
 const PAIR = { name: 'pair', summary: 'Two roles', roles: { Front: role, Back: role } };
 const pair = definePlugin(PAIR as never);
 
-async function resultOf(timeline: string, plugin = pair, strictLevel: 2 | 3 = 3) {
+async function resultOf(timeline: string, plugin = pair, strict = true) {
   const hosts =
     '{ m1: { roles: [Front, Back] }, m2: { roles: Front }, m3: { roles: Back }, c1: {} }';
   const text = `cluster: { hosts: ${hosts} }\ntimeline: ${timeline}\n`;
-  return (await play(text, { plugins: [plugin], strictLevel })).result;
+  return (await play(text, { plugins: [plugin], strict })).result;
 }
 
 const BOTH = '[Front, Back]';
@@ -34,7 +34,7 @@ test.each([
   `[{ fault: restart, process: ${BOTH}, host: m1 }, { expect: { role: ${BOTH}, host: m1, is: up }, within: 5s }]`,
   `[{ expect: [{ count: ${BOTH}, is: 4 }, { count: [Front, up Front, Back], host: m1, is: 2 }] }]`,
 ])('passes: %s', async (timeline) => {
-  expect((await resultOf(timeline, pair, 2)).failure).toBeUndefined();
+  expect((await resultOf(timeline, pair, false)).failure).toBeUndefined();
 });
 
 test.each([
@@ -45,7 +45,7 @@ test.each([
   expect(JSON.stringify((await resultOf(timeline)).failure)).toContain(why);
 });
 
-test('a negated list that is true for one of its roles fails level 3', async () => {
+test('a negated list that is true for one of its roles is in doubt', async () => {
   const afterPause = (host: string) =>
     `[{ fault: pause, process: Front, host: ${host} }, { expect: { not: { process: ${BOTH}, host: m1, is: paused } }, for: 1s }]`;
   expect((await resultOf(afterPause('m1'))).failure).toMatchObject({ by: 'check/some-processes' });
@@ -54,11 +54,11 @@ test('a negated list that is true for one of its roles fails level 3', async () 
   );
 });
 
-test('`cluster: redundant` fails level 3 if a plugin does not declare `redundancy`', async () => {
+test('`cluster: redundant` is in doubt if a plugin does not declare `redundancy`', async () => {
   const timeline = '[{ expect: { any: [{ cluster: redundant }, { cluster: whole }] } }]';
   const redundancy = { check: () => ({ holds: true, saw: '' }) };
   expect((await resultOf(timeline)).failure).toMatchObject({ by: 'check/never-redundant' });
-  expect((await resultOf(timeline, pair, 2)).passed).toBe(true);
+  expect((await resultOf(timeline, pair, false)).passed).toBe(true);
   expect(
     (await resultOf(timeline, definePlugin({ ...PAIR, redundancy } as never))).vacuous,
   ).toEqual([]);

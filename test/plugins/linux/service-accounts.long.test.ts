@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
 async function expectPass(

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { makeRegistry } from '../../../core/plugin/loading/registry.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { SupportChecker } from '../../../features/real/unsupported.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test.each([
   [true, ['`service-accounts`']],
@@ -21,13 +21,13 @@ test.each([
   ['mkdir in; cp data.csv in; sudo -u hdfs cat in/data.csv', 'check/script-incomplete'],
   ['chmod o+x /root; sudo -u hdfs cat /root/data.csv', undefined],
   ['sudo -u hdfs cat - $ZK_HOME/conf/zoo.cfg < data.csv', undefined],
-])('`%s` fails level 5 with %s', async (command, by) => {
+])('`%s` is in doubt by %s', async (command, by) => {
   const scenario = {
     cluster: { hosts: { m1: { roles: ['QuorumPeerMain'] } }, 'service-accounts': true },
     start: 'configured',
     timeline: [{ host: 'm1', run: `echo a > data.csv; ${command}` }],
   };
-  expect((await play(scenario, { strictLevel: 5 })).failure?.by).toBe(by);
+  expect((await play(scenario, { strict: true })).failure?.by).toBe(by);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** Programs that stop reading early, or pass their input on. The expected results are those of bash and GNU's tools. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test.each([
   ['seq 4 > f; while read a; do echo "$a $(head -n1)"; done < f', '1 2\n3 4'],

@@ -1,7 +1,7 @@
 /** Logins over ssh need a key that the other host accepts. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const DENIED = 'root@far: Permission denied (publickey,password).';
 const LOGIN = 'ssh -o BatchMode=yes far hostname';

@@ -6,8 +6,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { apartFromHelp } from '../../support/help.ts';
+import { play } from '../../support/play.ts';
 
 const RECORDED = readFileSync(new URL('./golden/mapred-job.txt', import.meta.url), 'utf8');
 const JARS = 'hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce';

@@ -1,8 +1,8 @@
 /** MapReduce in other releases of Hadoop. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { BROKEN_TEST_DRIVER } from '../../../plugins/mapreduce/releases.ts';
+import { play } from '../../support/play.ts';
 
 test.each([
   ['3.5.0', '*-jobclient-*-tests.jar sleep', true],

@@ -1,7 +1,7 @@
 /** Daemons of jobs that run as their own users. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test.each(['hdfs', 'root'])(
   'the server keeps the history of a job as `mapred`, if HDFS belongs to %s',

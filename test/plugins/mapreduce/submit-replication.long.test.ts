@@ -1,7 +1,7 @@
 /** The NameNode's limits on replication also apply to the files of a job. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 function playJob(mapredSite: Record<string, number>) {
   const conf = { 'hdfs-site.xml': { 'dfs.replication.max': 3 }, 'mapred-site.xml': mapredSite };

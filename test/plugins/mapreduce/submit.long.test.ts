@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const RECORDED = readFileSync(new URL('./golden/submit.txt', import.meta.url), 'utf8');
 

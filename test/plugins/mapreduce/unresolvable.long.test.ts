@@ -1,7 +1,7 @@
 /** An ApplicationMaster needs the address of every ResourceManager. `test/real/partial/round-1/yarn-01.yaml` is the real run. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const JOB =
   'yarn jar $HADOOP_HOME/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10';

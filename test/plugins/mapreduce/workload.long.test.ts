@@ -2,8 +2,8 @@
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import type { MUTANTS } from '../../../plugins/yarn-ha/mutants.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = fileURLToPath(new URL('../../../clusters/yarn-ha/cluster.yaml', import.meta.url));
 const PLUGIN = fileURLToPath(new URL('../../fixtures/plugins/hdfs-test.ts', import.meta.url));

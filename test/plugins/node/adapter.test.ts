@@ -1,7 +1,7 @@
 /** A workload that sends its operations through an adapter. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { ADAPTER, adapterCluster, OPERATIONS, USERS } from './adapter-support.ts';
 import { printed } from './support.ts';
 

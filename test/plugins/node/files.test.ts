@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { printed, project, runScript, scenarioOf } from './support.ts';
 
 const script = (text: string) => join(project({ 'app.js': text }), 'app.js');

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { project } from './support.ts';
 
 /** Listens after 2 s. Five seconds after a request, it enters the state in the path. */

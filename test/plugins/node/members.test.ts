@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { NO_LINUX } from '../../support/system.ts';
 import { printed, project, runScript, scenarioOf } from './support.ts';
 

@@ -5,10 +5,11 @@ import { cpSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { play, serve } from '../../../features/test-api/index.ts';
+import { serve } from '../../../features/test-api/index.ts';
 import { buildEngineScript } from '../../../report/web/engine.ts';
 import { PLUGINS } from '../../../ui/engine/plugins.ts';
 import { install } from '../../package/install.ts';
+import { play } from '../../support/play.ts';
 import { expectSameAsNode, FIXTURES, printed, project, runScript, scenarioOf } from './support.ts';
 
 const EXAMPLE = resolve('examples/node-scheduler');

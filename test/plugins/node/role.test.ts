@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { project, scenarioOf } from './support.ts';
 
 test('`configure` changes the arguments and variables of later starts on its hosts', async () => {

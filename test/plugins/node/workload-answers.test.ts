@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 import { project, scenarioOf } from './support.ts';
 
 test.each([

@@ -7,8 +7,8 @@ import {
   type Truth,
   t,
 } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { builtInRegistry } from '../../support/built-in.ts';
+import { play } from '../../support/play.ts';
 
 /** A check, with its subject first. */
 export type Check = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 /** Clients that take turns at a lock are healthy while they wait. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 function playLock(roles: readonly string[], timeline: readonly object[]) {
   const clients = roles.map((role, at) => [`c${at + 1}`, { roles: [role] }]);

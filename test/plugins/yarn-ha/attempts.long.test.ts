@@ -1,7 +1,7 @@
 /** `attempts` of the `application` check counts ApplicationMasters, also across a failover. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('a job whose ApplicationMaster was killed has two attempts, and the next job has one', async () => {
   const run = await play(`cluster: quorate/yarn-ha

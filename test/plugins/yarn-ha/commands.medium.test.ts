@@ -5,8 +5,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { apartFromHelp } from '../../support/help.ts';
+import { play } from '../../support/play.ts';
 
 interface Typed {
   readonly phase: string;

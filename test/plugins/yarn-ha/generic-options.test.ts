@@ -1,7 +1,7 @@
 /** `ApplicationCLI` takes generic options after the name of its subcommand. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('`yarn application` applies `-D`, and `yarn logs` rejects it', async () => {
   const options =

@@ -1,7 +1,7 @@
 /** A NodeManager's health script decides whether its node is healthy. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const KEY = 'yarn.nodemanager.health-checker';
 const CHECK = { write: '/check', host: 'w1', content: '#!/bin/bash\n. /body\n' };

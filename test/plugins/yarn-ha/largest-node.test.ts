@@ -1,7 +1,7 @@
 /** No container is larger than the largest node. The text is that of `SchedulerUtils` of Hadoop 3.3.6. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const EXAMPLES = '/root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar';
 

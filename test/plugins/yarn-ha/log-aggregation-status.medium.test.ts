@@ -1,7 +1,7 @@
 /** The log aggregation status that the command line and the REST API give for an application. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const JAR = '$HADOOP_HOME/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-*-tests.jar';
 const CLUSTER = {

@@ -1,7 +1,7 @@
 /** A NodeManager with recovery needs a port that is the same after each start, as Hadoop 3.3.6 says. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('recovery is refused with an ephemeral port', async () => {
   const conf = { 'yarn-site.xml': { 'yarn.nodemanager.recovery.enabled': true } };

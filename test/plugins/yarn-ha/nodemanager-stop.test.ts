@@ -1,7 +1,7 @@
 /** How long a NodeManager's logs delay its stop, and what the cluster sees meanwhile. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = (keys: object) => ({
   hosts: {

@@ -1,7 +1,7 @@
 /** HDFS and YARN read the same table of racks. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test('a table names the rack of a DataNode and of a NodeManager', async () => {
   const played = await play({

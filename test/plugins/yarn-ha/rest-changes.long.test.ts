@@ -1,7 +1,7 @@
 /** Requests that change something: a kill works, and no other one is answered like a read. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const cluster = './clusters/yarn-ha/cluster.yaml';
 const JAR = '$HADOOP_HOME/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar';

@@ -1,7 +1,7 @@
 /** For YARN, `cluster: serving` means that a job would finish. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const HOSTS = {
   m1: { roles: ['NameNode', 'ResourceManager'] },

@@ -1,7 +1,7 @@
 /** Where a real YARN holds back or fails a job, a run either does so too or gets a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

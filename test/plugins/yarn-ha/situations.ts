@@ -1,6 +1,6 @@
 /** Small clusters of YARN for tests, and the steps that they share. */
 
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 export type Step = Readonly<Record<string, unknown>>;
 export type Conf = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 /** A standby finds a malformed key of its store when it starts, and not at the next failover. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const KEY = 'yarn.resourcemanager.zk-state-store.root-node.acl';
 

@@ -1,7 +1,7 @@
 /** Servers say why they are waiting, and checks count the votes. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const FAIL = '{ host: c1, run: "false" }';
 const WRITES = 'workloads: { w: { workload: zookeeper/counters, host: c1, every: 50ms } }';

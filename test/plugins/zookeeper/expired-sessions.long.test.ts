@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { definePlugin, type System } from '../../../core/plugin/index.ts';
 import { type Client, connect, Mutex, ZooKeeper } from '../../../core/plugin/zookeeper.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const INLINE = { executor: 'inline' } as const;
 const redundant = { cluster: 'redundant' };

@@ -1,7 +1,7 @@
 /** FIPS mode is on by default since ZooKeeper 3.9. It affects password logins, and how certificates are matched with hosts. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const DIGEST = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 const USERS = `{ ${DIGEST} user_app="quince"; };`;

@@ -1,7 +1,7 @@
 /** A client that connects to `localhost` has the ID `ip:127.0.0.1`, as on real ZooKeeper 3.8.4. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 test("an ACL tells the loopback address from the host's own", async () => {
   const cluster = { hosts: { m1: { ip: '10.0.0.1', roles: 'QuorumPeerMain' } } };

@@ -6,8 +6,8 @@ import { definePlugin } from '../../../core/plugin/index.ts';
 import { type Client, connect } from '../../../core/zookeeper/client/client.ts';
 import { createProtected } from '../../../core/zookeeper/client/recipes/protected-node.ts';
 import { parseZooCfg } from '../../../core/zookeeper/zoo-cfg/parse.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { releases } from '../../../plugins/zookeeper/releases.ts';
+import { play } from '../../support/play.ts';
 
 const ENSEMBLE = 'm[1:3]';
 

@@ -1,7 +1,7 @@
 /** What an operator sees of ZooKeeper's processes, and of ports that they cannot bind. */
 
 import { test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const servers = Object.fromEntries([1, 2, 3].map((id) => [`server.${id}`, `m${id}:2888:3888`]));
 const cluster = {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 const SERVER = { roles: ['QuorumPeerMain'] };
 

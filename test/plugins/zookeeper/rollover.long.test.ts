@@ -1,7 +1,7 @@
 /** `testingonly.initialZxid` brings the end of an epoch's counter within reach. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 function playWith(initialZxid: string, elections: number | string) {
   const scenario = {

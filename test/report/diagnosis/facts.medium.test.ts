@@ -8,10 +8,10 @@ import {
   t,
 } from '../../../core/plugin/index.ts';
 import type { Failure } from '../../../core/result/failure.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortEnd, drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { transcript } from '../../../report/transcript.ts';
+import { play } from '../../support/play.ts';
 
 const ONE_SERVER = '{ hosts: { m1: { roles: [QuorumPeerMain] }, c1: {} } }';
 const IS_WHOLE = 'expect: { cluster: whole }';

@@ -1,7 +1,7 @@
 /** A failure report has a sentence for each fault that is still active. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function stateAfter(...steps: Record<string, unknown>[]): Promise<string> {
   const timeline = [...steps, { host: 'c1', run: 'false' }];

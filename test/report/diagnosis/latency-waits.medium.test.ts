@@ -1,7 +1,7 @@
 /** The `waited` section of a failed latency check. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
+import { play } from '../../support/play.ts';
 
 async function outagesOf(period: object) {
   const run = await play(

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { type PluginDefinition, t } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { failureReport } from '../../../report/failure/model/report.ts';
+import { play } from '../../support/play.ts';
 
 const CONF = '/etc/app.properties';
 const RESTART = [{ fault: 'restart', process: 'App', host: 'a' }, { wait: '5s' }];

@@ -1,9 +1,9 @@
 /** The failure screen shows what the operator did: restarts, edits and failed commands. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { styleFor } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 import { sectionOf } from '../../support/report-parts.ts';
 
 const ONE_SERVER = '{ hosts: { m1: { roles: [QuorumPeerMain] } } }';

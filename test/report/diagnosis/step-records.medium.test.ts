@@ -7,9 +7,9 @@ import {
   type System,
   t,
 } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { withEffects } from '../../../report/failure/model/fact.ts';
 import { failureReport } from '../../../report/failure/model/report.ts';
+import { play } from '../../support/play.ts';
 
 const FAIL = { expect: { file: '/absent', host: 'c' } };
 

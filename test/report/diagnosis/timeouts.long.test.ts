@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { PluginDefinition, System } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { falseTimeouts } from '../../../tools/combinations/timeout-law.ts';
+import { play } from '../../support/play.ts';
 
 const TIMEOUT = 'process/timed-out';
 

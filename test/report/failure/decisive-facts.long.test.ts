@@ -2,9 +2,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { plainFormat } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 import { labelsOf } from '../diagnosis/findings.ts';
 
 const FOLDER = 'test/fixtures/decisive-facts';

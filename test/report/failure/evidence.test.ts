@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, t } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortEnd, drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { styleFor } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 
 const LOG_LINE = `${'a long prefix '.repeat(12)}evicted tenant 42`;
 

@@ -1,15 +1,15 @@
 /** The user's own commands as evidence: which failures the report lists, and what it then leaves out. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { plainFormat } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 
 const CLUSTER = { hosts: { m1: { roles: ['QuorumPeerMain'] }, m2: {} } };
 const FAILING_CHECK = { expect: { file: '/absent', host: 'm1' } };
 
-async function runOf(timeline: object[], cluster: object = CLUSTER, strictLevel?: 5) {
-  const run = await play({ cluster, timeline }, { ...(strictLevel && { strictLevel }) });
+async function runOf(timeline: object[], cluster: object = CLUSTER) {
+  const run = await play({ cluster, timeline });
   const lines = drawShortFailure(
     run.result,
     plainFormat(() => undefined),
@@ -134,7 +134,9 @@ test.for([
 
 test('says that a command is off the PATH of ssh', async () => {
   const cluster = { hosts: { m1: { roles: ['QuorumPeerMain'] } } };
-  const { failure } = await runOf([{ host: 'm1', run: 'ssh m1 zkCli.sh; true' }], cluster, 5);
+  const timeline = [{ host: 'm1', run: 'ssh m1 zkCli.sh; true' }];
+  const run = await play({ cluster, timeline }, { strict: true });
+  const failure = run.expectFailed('check/script-incomplete');
 
   expect(failure.hint).toContain('On m1, it is installed but not on the PATH');
   expect(failure.hint).toMatch(/\/root\/zookeeper-[\d.]+\/bin\/zkCli.sh/);

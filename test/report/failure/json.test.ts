@@ -1,9 +1,9 @@
 /** What programs select in a failure's JSON. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { toJsonReport } from '../../../report/failure/json.ts';
 import { failureReport } from '../../../report/failure/model/report.ts';
+import { play } from '../../support/play.ts';
 
 const { result } = await play(
   {

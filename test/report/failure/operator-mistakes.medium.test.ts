@@ -1,9 +1,9 @@
 /** The default screen after an operator's mistake: it has what the steps did, and nothing untrue or secret. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { plainFormat } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 
 const NO_DAEMONS = { m1: {} };
 const ONE_SERVER = { m1: { roles: ['QuorumPeerMain'] } };

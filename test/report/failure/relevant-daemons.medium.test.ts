@@ -1,9 +1,9 @@
 /** The default screen says what a daemon has refused, and leaves out the workers that work. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { plainFormat } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 
 const ONE_SERVER = { m1: { roles: ['QuorumPeerMain'] } };
 

@@ -5,12 +5,12 @@ import { concat, createMessage, render } from '../../../core/base/errors/message
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { forDisplay } from '../../../report/display.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { prettyReporter } from '../../../report/reporters/pretty.ts';
 import { formatExcerpt } from '../../../report/text/excerpt.ts';
 import { styleFor } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 import { command, failure, reporterOutput, scenario, step } from '../../support/results.ts';
 
 const AT = { file: 's.yaml', line: 1, column: 3, length: 6 };

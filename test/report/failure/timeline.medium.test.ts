@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../core/plugin/index.ts';
-import { play } from '../../../features/test-api/index.ts';
 import { failureReport } from '../../../report/failure/model/report.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { plainFormat } from '../../../report/text/style.ts';
+import { play } from '../../support/play.ts';
 import { failure, scenario } from '../../support/results.ts';
 
 const FORMAT = plainFormat(() => undefined);

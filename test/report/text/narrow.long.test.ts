@@ -3,13 +3,13 @@
 import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { dotReporter } from '../../../report/reporters/dot.ts';
 import { prettyReporter } from '../../../report/reporters/pretty.ts';
 import { fitLines } from '../../../report/text/fit.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { prepareWidths, wrap } from '../../../report/text/width.ts';
 import { steady } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 import { reporterOutput } from '../../support/results.ts';
 
 const CHINESE = 'test/fixtures/scenarios/chinese.yaml';

@@ -75,6 +75,6 @@ test('the JSON report is one object with all fields of every scenario', async ()
   const report = JSON.parse(await reporterOutput(jsonReporter, [passing, failing]));
   expect(report).toMatchObject({ schemaVersion: 3, passed: false, seed: 1, problems: [] });
   expect(report.scenarios).toHaveLength(2);
-  expect(report.scenarios[0]).toEqual(JSON.parse(JSON.stringify(passing)));
+  expect(report.scenarios[0]).toEqual(JSON.parse(JSON.stringify({ ...passing, verdict: 'pass' })));
   expect(report.scenarios[1].failure.attempts).toBe(3);
 });

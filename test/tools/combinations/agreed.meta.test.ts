@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawCombination } from '../../../tools/combinations/draw/combination.ts';
 import { Dice } from '../../../tools/combinations/draw/dice.ts';
 import {
@@ -13,6 +12,7 @@ import {
   type WayToRun,
 } from '../../../tools/combinations/timeline/agreed.ts';
 import { drawSubject } from '../../../tools/combinations/timeline/subject.ts';
+import { play } from '../../support/play.ts';
 
 const SEED = 1;
 const directory = mkdtempSync(join(tmpdir(), 'quorate-timeline-laws-'));
@@ -22,8 +22,8 @@ const cheap = Array.from({ length: 40 }, (_, at) => ({ seed: SEED, index: at + 1
   ({ seed, index }) => drawCombination(seed, index).kind === 'zookeeper',
 );
 
-test('`agreed` notices a way to run that ignores the strict level, and holds for the real ones', async () => {
-  const lenient: WayToRun = (path) => WAYS_TO_RUN.play!(path, undefined);
+test('`agreed` notices a way to run that is never strict, and holds for the real ones', async () => {
+  const lenient: WayToRun = (path) => WAYS_TO_RUN.play!(path, false);
   for (const { seed, index } of cheap) {
     const subject = drawSubject(seed, index, directory, play);
     const dice = () => new Dice(seed, `agreed ${index}`);

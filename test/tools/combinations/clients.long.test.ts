@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawDamageCase } from '../../../tools/combinations/health/clients/damage.ts';
 import {
   singleFaults,
@@ -12,6 +11,7 @@ import {
 } from '../../../tools/combinations/health/clients/single-faults.ts';
 import { GATE, type HealthCase } from '../../../tools/combinations/health/draw.ts';
 import { tryHealthCase } from '../../../tools/combinations/health/try-case.ts';
+import { play } from '../../support/play.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-clients-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawCombination } from '../../../tools/combinations/draw/combination.ts';
 import { drawHealthCases, GATE } from '../../../tools/combinations/health/draw.ts';
 import { tryHealthCase } from '../../../tools/combinations/health/try-case.ts';
+import { play } from '../../support/play.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-health-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,13 +4,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import {
   type Combination,
   drawCombination,
   type TwinKind,
 } from '../../../tools/combinations/draw/combination.ts';
 import { tryCombination } from '../../../tools/combinations/try-combination.ts';
+import { play } from '../../support/play.ts';
 import { small, smallTwin } from './small-combination.ts';
 
 const SEED = 1;

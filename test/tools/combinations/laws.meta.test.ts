@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import type {
   Combination,
   Scenario,
@@ -12,6 +11,7 @@ import type {
 } from '../../../tools/combinations/draw/combination.ts';
 import type { YamlMap } from '../../../tools/combinations/draw/model.ts';
 import { tryCombination } from '../../../tools/combinations/try-combination.ts';
+import { play } from '../../support/play.ts';
 import { small, smallTwin } from './small-combination.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-combinations-'));

@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../features/test-api/index.ts';
 import { drawCombination } from '../../../tools/combinations/draw/combination.ts';
 import { type TimelineLaw, tryTimelineLaw } from '../../../tools/combinations/timeline/index.ts';
 import type { Play } from '../../../tools/combinations/try-combination.ts';
+import { play } from '../../support/play.ts';
 
 const SEED = 1;
 const directory = mkdtempSync(join(tmpdir(), 'quorate-timeline-laws-'));

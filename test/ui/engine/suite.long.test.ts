@@ -42,8 +42,8 @@ test.each<[string, boolean[]]>([
   ['vacuous.yaml --strict', [false, true]],
   ['vacuous.yaml --strict --seeds 4..5', [false, true, true, true]],
   ['vacuous.yaml --strict --seeds 4..5 --shard 2/2', [true, true]],
-  ['job.yaml --strict-level 2 --max-time 1h', [false]],
-  ['harmless-job.yaml --strict-level 4', [true]],
+  ['job.yaml --strict --max-time 1h', [false]],
+  ['harmless-job.yaml --strict', [true]],
   ['cut.yaml:3', [true]],
   ['never.yaml --seeds 1..2', [false, true]],
 ])('a rerun in the report of `run %s` has its verdicts', async (line, verdicts) => {

@@ -1,10 +1,9 @@
-/** The law `agreed`: `quorate run`, `playAll` and merged shards give the same verdicts and notes, at every strict level. */
+/** The law `agreed`: `quorate run`, `playAll` and merged shards give the same verdicts and notes, strict or not. */
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { STRICT_LEVELS, type StrictLevel } from '../../../core/rules/levels.ts';
 import type { Dice } from '../draw/dice.ts';
 import { drawFault } from '../draw/faults.ts';
 import { drawSteps, drawUnseeded, type Subject } from './subject.ts';
@@ -15,24 +14,24 @@ const TEST_API = new URL('../../../dist/features/test-api/index.js', import.meta
 type Judged = Pick<ScenarioResult, 'passed' | 'failure' | 'vacuous' | 'traceHash'>;
 
 /** Returns the results of all cells of a file. */
-export type WayToRun = (path: string, level: StrictLevel | undefined) => Promise<Judged[]>;
+export type WayToRun = (path: string, isStrict: boolean) => Promise<Judged[]>;
 
 export const WAYS_TO_RUN: Readonly<Record<string, WayToRun>> = {
-  async play(path, strictLevel) {
+  async play(path, strict) {
     const { playAll } = (await import(
       TEST_API.href
     )) as typeof import('../../../features/test-api/index.ts');
-    const runs = await playAll(path, { executor: 'inline', ...(strictLevel && { strictLevel }) });
+    const runs = await playAll(path, { executor: 'inline', strict });
     return runs.map(({ result }) => result);
   },
-  run: async (path, level) => reportOf(`${path}.json`, ['run', path, ...flagsOf(level)]),
-  async shards(path, level) {
+  run: async (path, isStrict) => reportOf(`${path}.json`, ['run', path, ...flagsOf(isStrict)]),
+  async shards(path, isStrict) {
     const blobs = [1, 2].map((shard) => {
       const blob = `${path}.${shard}.blob`;
       quorate([
         'run',
         path,
-        ...flagsOf(level),
+        ...flagsOf(isStrict),
         '--shard',
         `${shard}/2`,
         '--reporter',
@@ -55,22 +54,20 @@ export async function tryAgreed(
   const path = subject.write('agreed', ['${{ matrix.hit }}', ...rest], {
     matrix: { hit: [first!, other] },
   });
-  for (const level of [undefined, ...STRICT_LEVELS]) {
+  for (const isStrict of [false, true]) {
     const summaries: string[] = [];
-    for (const way of Object.values(ways)) summaries.push(summarize(await way(path, level)));
+    for (const way of Object.values(ways)) summaries.push(summarize(await way(path, isStrict)));
     const odd = summaries.findIndex((summary) => summary !== summaries[0]);
     if (odd === -1) continue;
     const names = Object.keys(ways);
-    return `at level ${level ?? 0}, ${names[0]}: ${summaries[0]}; ${names[odd]}: ${summaries[odd]}`;
+    return `${isStrict ? 'strict' : 'not strict'}, ${names[0]}: ${summaries[0]}; ${names[odd]}: ${summaries[odd]}`;
   }
   return undefined;
 }
 
 function summarize(cells: readonly Judged[]): string {
   const ofCell = ({ passed, failure, vacuous, traceHash }: Judged) => {
-    const notes = vacuous.map(
-      ({ code, at, isMinor }) => `${code}:${at?.line}${isMinor ? ' (minor)' : ''}`,
-    );
+    const notes = vacuous.map(({ code, at, effect }) => `${code}:${at?.line} (${effect})`);
     return [passed ? 'passes' : `fails by ${failure?.by}`, ...notes, traceHash.slice(0, 8)].join(
       ' ',
     );
@@ -78,9 +75,8 @@ function summarize(cells: readonly Judged[]): string {
   return cells.map(ofCell).join(' | ');
 }
 
-function flagsOf(level: StrictLevel | undefined): string[] {
-  const strict = level ? ['--strict-level', String(level)] : ['--no-strict'];
-  return ['--executor', 'inline', '--jobs', '1', ...strict];
+function flagsOf(isStrict: boolean): string[] {
+  return ['--executor', 'inline', '--jobs', '1', isStrict ? '--strict' : '--no-strict'];
 }
 
 function reportOf(file: string, args: readonly string[]): Judged[] {

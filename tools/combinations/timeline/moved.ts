@@ -1,7 +1,6 @@
 /** The law `moved`: moving steps into a group, a shared file or a one-round loop changes neither the verdict nor the notes. */
 
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { failingLevel, LATEST_STRICT_LEVEL } from '../../../core/rules/levels.ts';
 import type { Dice } from '../draw/dice.ts';
 import type { YamlMap } from '../draw/model.ts';
 import { BOUND_HOST } from '../draw/selectors.ts';
@@ -29,9 +28,6 @@ function summarize(run: ScenarioResult): string {
   const verdict = run.failure
     ? `${run.failure.by} fails ${failedStep(run) ?? 'the run'}`
     : 'passes';
-  const notes = run.vacuous.map((note) => {
-    const effect = failingLevel(note) <= LATEST_STRICT_LEVEL ? 'fails' : 'informs about';
-    return `${note.code} ${effect} ${note.check}`;
-  });
+  const notes = run.vacuous.map(({ code, effect, check }) => `${code} ${effect} ${check}`);
   return [verdict, ...notes.sort()].join(', ');
 }

@@ -39,7 +39,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
             <p key={`${note.code} ${note.at.line}:${note.at.column}`}>
               <strong>{t('Note:')}</strong> <code>{note.subject}</code>:{' '}
               <InlineMarkup text={`${translate(note.message)}. ${translate(note.hint ?? '')}`} />{' '}
-              <code>{note.rule}</code> <SourceLink place={note.at} />
+              <code>{note.code}</code> <SourceLink place={note.at} />
             </p>
           ),
       )}

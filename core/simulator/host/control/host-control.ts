@@ -175,7 +175,7 @@ export class HostControl {
     lane.sendToTimelineFirst([GAP_MESSAGE, { ...gap, owner, command, isStatusTested }]);
   }
 
-  /** Every host starts with the commands of its shell's plugin. Below level 5, one that is not found is the scenario's doing. */
+  /** Every host starts with the commands of its shell's plugin. One that is not found is the scenario's doing. */
   private isRemovedCommand({ program }: Process, name: string): boolean {
     const command = this.machine.options.programs.get(name);
     return command !== undefined && command.plugin === program.plugin;

@@ -34,7 +34,7 @@ import {
 import { haveSameSubject, isAboutAny, isOnAny, overlap } from './subjects.ts';
 import { hasWaited, hasWaitedForCause } from './waits.ts';
 
-type Recorded = Pick<Watched, 'check' | 'record' | 'rules' | 'watch'>;
+type Recorded = Pick<Watched, 'check' | 'record' | 'watch'>;
 
 /** The part of `isExpected` that needs no replay. */
 export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
@@ -115,9 +115,9 @@ function mayAffect(
  * Equal options do not show that two different checks look at one thing: `shard: orders` and `backup: orders` do not.
  * They do if the one turns true just as the other falls, like `down: m1` and `up: m1`.
  */
-function contradicts(later: RecordedCheck, { check, rules }: Recorded, fall: Fall): boolean {
+function contradicts(later: RecordedCheck, { check }: Recorded, fall: Fall): boolean {
   const [truthAtPass = true] = pastSince(later, check.passedUs);
-  const sharesDerived = rules.sharesDerivedSubjects || turnsTrueAt(fall, later);
+  const sharesDerived = turnsTrueAt(fall, later);
   return truthAtPass !== true && haveSameSubject(later.subjects, check.subjects, sharesDerived);
 }
 

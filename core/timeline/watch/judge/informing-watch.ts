@@ -3,7 +3,7 @@
  * only those get one that state a result and give a reason for doubt. ../record.ts defines the terms.
  */
 
-import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
 import { LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { showsJobOrPhase } from './queries.ts';
@@ -13,9 +13,9 @@ import { hasWaited } from './waits.ts';
 export function selectInformingWatch(
   query: RecordedCheck,
   record: WatchRecord,
-  rules: WatchRules,
+  profile: WatchProfile,
 ): Watch | undefined {
-  const watch = selectWatch(query, record, rules);
+  const watch = selectWatch(query, record, profile);
   if (watch.kind === 'none' || !query.statesResult) return undefined;
 
   if (showsJobOrPhase(record.actions[query.actionCount - 1]!))
@@ -23,7 +23,7 @@ export function selectInformingWatch(
   if (!isImpaired(query)) return undefined;
 
   // After a wait, the query is about an impairment of that length, so it need not outlast the slowest timeout.
-  return hasWaited({ check: query, record, rules })
+  return hasWaited({ check: query, record })
     ? { ...watch, kind: 'short', forUs: SHORT_WATCH_US }
     : watch;
 }

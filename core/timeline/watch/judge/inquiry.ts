@@ -7,7 +7,7 @@
 
 import type { Text } from '../../../base/errors/message.ts';
 import { groupBy } from '../../../base/util/lists.ts';
-import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
 import type { Experiment, ExperimentResult } from '../experiment.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import type { Watch } from './select-watch.ts';
@@ -20,10 +20,8 @@ export interface Watched {
   readonly check: RecordedCheck;
   readonly watch: Watch;
   readonly record: WatchRecord;
-  readonly rules: WatchRules;
+  readonly profile: WatchProfile;
   readonly canReplay: boolean;
-  /** Its step has a note that a clean watch dismisses. */
-  readonly isNoted: boolean;
 }
 
 /**
@@ -41,7 +39,7 @@ export type Outcome =
   | { readonly kind: 'lasted' | 'repaired'; readonly isClean: boolean }
   | { readonly kind: 'transient' | 'changed' | 'expected' }
   /**
-   * `watch` is the watch in which the check failed. The long watch begins with the short one, if the level has that.
+   * `watch` is the watch in which the check failed. The long watch begins with the short one, if the profile has that.
    */
   | { readonly kind: 'failed'; readonly watch: Watch['kind']; readonly fall: Fall }
   | { readonly kind: 'unverified'; readonly error?: Text | undefined };

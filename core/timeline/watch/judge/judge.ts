@@ -20,14 +20,10 @@
  * expires just after an unrelated fault has ended looks exactly like one that the end of that fault has removed.
  */
 
-import type { Note } from '../../../result/note.ts';
 import type { CheckWatch } from '../../../result/watches.ts';
-import type { StrictLevel } from '../../../rules/levels.ts';
-import { temporaryResult } from '../../../rules/watch/temporary-result.ts';
-import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario/watch-levels.ts';
+import { type WatchProfile, withoutReplays } from '../../../scenario/watch-profiles.ts';
 import type { Experiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
-import { findFrozenExcuse } from './frozen-excuses.ts';
 import { selectInformingWatch } from './informing-watch.ts';
 import {
   combineExperiments,
@@ -39,7 +35,7 @@ import {
   type Watched,
 } from './inquiry.ts';
 import { judgeLongWatch } from './long-watch.ts';
-import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
+import { type JudgedCheck, type NoteSettings, notesOfWatch, type WatchNotes } from './notes.ts';
 import { isFallExpected, isFinalQuery } from './queries.ts';
 import { findRecovery } from './recovery.ts';
 import { type NoWatch, selectWatch } from './select-watch.ts';
@@ -49,15 +45,11 @@ export type RecordedRun = NoteSettings;
 
 export type Judgement =
   | { readonly experiments: readonly Experiment[] }
-  /** `notes` are all notes of the run, including the new ones. */
-  | { readonly notes: readonly Note[]; readonly watches: readonly CheckWatch[] };
-
-/** The highest level that accepts the excuses in frozen-excuses.ts. */
-const LAST_LENIENT_LEVEL = 4;
+  | (WatchNotes & { readonly watches: readonly CheckWatch[] });
 
 export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]): Judgement {
-  const { record, level } = run;
-  const rules = rulesAt(level, run);
+  const { record } = run;
+  const profile = run.replays === 'possible' ? run.profile : withoutReplays(run.profile);
   const resultOf = indexResults(made);
   const needed: Experiment[] = [];
   const judged: JudgedCheck[] = [];
@@ -68,7 +60,9 @@ export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]):
 
     const named = { check: check.title, at: check.at };
     const watched =
-      check.owner === 'query' ? toWatchedQuery(check, rules, run) : toWatched(check, rules, run);
+      check.owner === 'query'
+        ? toWatchedQuery(check, profile, run)
+        : toWatched(check, profile, run);
     if (!watched) continue;
     if ('reason' in watched) {
       watches.push({ ...named, watch: 'none', outcome: watched.reason });
@@ -76,83 +70,46 @@ export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]):
     }
 
     const { watch } = watched;
-    const step = evaluate(judgeCheck(watched, run), resultOf);
+    const step = evaluate(judgeCheck(watched), resultOf);
     if (step.done) {
-      judged.push({ check, watch, ...step.value });
-      watches.push({ ...named, watch: watch.kind, outcome: step.value.outcome.kind });
+      judged.push({ check, watch, outcome: step.value });
+      watches.push({ ...named, watch: watch.kind, outcome: step.value.kind });
     } else needed.push(step.value);
   }
 
   if (needed.length > 0) return { experiments: combineExperiments(needed) };
-  return { notes: settledNotes(judged, rules, run), watches };
+  return { ...notesOfWatch(judged, run), watches };
 }
 
-function rulesAt(level: StrictLevel, { expectsFailure, replays }: RecordedRun): WatchRules {
-  const rules = watchRulesOf(level, expectsFailure);
-  return replays === 'possible' ? rules : withoutReplays(rules);
-}
-
-function toWatched(check: RecordedCheck, rules: WatchRules, run: RecordedRun): Watched | NoWatch {
-  const { record, notes, expectsFailure, replays } = run;
-  const hasNote = hasOpenNote(check, notes);
-  // Another round of a loop may have taken the note back.
-  const watch = selectWatch({ ...check, isTooSoon: check.isTooSoon && hasNote }, record, rules);
+function toWatched(
+  check: RecordedCheck,
+  profile: WatchProfile,
+  { record, replays }: RecordedRun,
+): Watched | NoWatch {
+  const watch = selectWatch(check, record, profile);
   if (watch.kind === 'none') return watch;
-
-  const isNoted = hasNote && !expectsFailure;
-  return { check, record, rules, watch, canReplay: replays === 'possible', isNoted };
+  return { check, record, profile, watch, canReplay: replays === 'possible' };
 }
 
 function toWatchedQuery(
   query: RecordedCheck,
-  rules: WatchRules,
+  profile: WatchProfile,
   run: RecordedRun,
 ): Watched | NoWatch | undefined {
-  const { record, silencedNotes } = run;
-  if (!rules.repeatsQueries) return undefined;
-  if (isFinalQuery(query, record)) return toWatched(query, rules, run);
-  if (silencedNotes.includes(temporaryResult.code)) return undefined;
+  const { record } = run;
+  if (!profile.repeatsQueries) return undefined;
+  if (isFinalQuery(query, record)) return toWatched(query, profile, run);
 
-  const watch = selectInformingWatch(query, record, rules);
-  return watch && { check: query, record, rules, watch, canReplay: true, isNoted: false };
+  const watch = selectInformingWatch(query, record, profile);
+  return watch && { check: query, record, profile, watch, canReplay: true };
 }
 
-function* judgeCheck(
-  watched: Watched,
-  run: RecordedRun,
-): Inquiry<Pick<JudgedCheck, 'outcome' | 'frozenExcuse'>> {
-  const outcome = yield* judgeWatch(watched);
-  if (!isRejection(outcome)) return { outcome, frozenExcuse: undefined };
-
-  const { check, record } = watched;
-  if (check.owner === 'query') {
-    const isExpected = outcome.kind === 'failed' && isFallExpected(check, record, outcome.fall);
-    return { outcome: isExpected ? { kind: 'expected' } : outcome, frozenExcuse: undefined };
-  }
-
-  const frozenExcuse = yield* run.level > LAST_LENIENT_LEVEL
-    ? judgeLeniently(check, run)
-    : findFrozenExcuse(watched, outcome);
-  return { outcome, frozenExcuse };
-}
-
-/** Returns the check's outcome at the last lenient level, if that accepts it. Its note must then name a newer rule. */
-function* judgeLeniently(check: RecordedCheck, run: RecordedRun): Inquiry<Outcome | undefined> {
-  const watched = toWatched(check, rulesAt(LAST_LENIENT_LEVEL, run), run);
-  if ('reason' in watched) return undefined;
-
-  const outcome = yield* judgeWatch(watched);
-  return isRejection(outcome) ? yield* findFrozenExcuse(watched, outcome) : outcome;
-}
-
-function* judgeWatch(watched: Watched): Inquiry<Outcome> {
-  const outcome = yield* watched.watch.kind === 'long'
-    ? judgeLongWatch(watched)
-    : judgeShortWatch(watched);
+function* judgeCheck(watched: Watched): Inquiry<Outcome> {
+  const { check, record, watch } = watched;
+  const outcome = yield* watch.kind === 'long' ? judgeLongWatch(watched) : judgeShortWatch(watched);
   if (outcome.kind !== 'failed') return outcome;
-  return (yield* findRecovery(watched, outcome.fall)) ?? outcome;
-}
 
-function isRejection({ kind }: Outcome): boolean {
-  return kind === 'failed' || kind === 'unverified';
+  if (check.owner === 'query')
+    return isFallExpected(check, record, outcome.fall) ? { kind: 'expected' } : outcome;
+  return (yield* findRecovery(watched, outcome.fall)) ?? outcome;
 }

@@ -38,10 +38,6 @@ export function* judgeLongWatch(watched: Watched): Inquiry<Outcome> {
   if (isNormalEnd(watched, fall)) return { kind: 'transient' };
 
   const failed = { kind: 'failed', watch: 'long', fall } as const;
-  // At strict levels 1 and 2, the watch can only dismiss a note. None of the outcomes below would, so skip their
-  // replays.
-  if (watched.rules.longWatch === 'too-soon') return failed;
-
   const ownFall = fallInRun(watched, fall);
   if (ownFall && (yield* isExpected(watched, ownFall))) return { kind: 'expected' };
   if (yield* endedWithItsFault(watched, replayed)) return { kind: 'changed' };
@@ -50,11 +46,11 @@ export function* judgeLongWatch(watched: Watched): Inquiry<Outcome> {
 
 /** Returns the outcome if the run itself shows it, which saves the long replay. */
 function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
-  const { check, record, rules } = watched;
+  const { check, record, profile } = watched;
   const ownFall = fallInRun(watched);
   if (ownFall && isExpectedInRun(watched, ownFall)) return { kind: 'expected' };
 
-  const fall = rules.hasShortWatch ? firstFalseOrLost(check, SHORT_WATCH_US) : undefined;
+  const fall = profile.hasShortWatch ? firstFalseOrLost(check, SHORT_WATCH_US) : undefined;
   if (!fall || fall.isProgress) return repairInRun(watched);
 
   const mayHaveOtherCause =
@@ -70,7 +66,7 @@ function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
 function* judgeWithoutReplay(watched: Watched): Inquiry<Outcome> {
   const ownFall = fallInRun(watched);
   if (ownFall && (yield* isExpected(watched, ownFall))) return { kind: 'expected' };
-  if (!watched.rules.hasShortWatch) return { kind: 'unverified' };
+  if (!watched.profile.hasShortWatch) return { kind: 'unverified' };
   const outcome = yield* judgeShortWatch({
     ...watched,
     watch: { ...watched.watch, forUs: SHORT_WATCH_US },

@@ -7,7 +7,7 @@ import type { Watched } from './inquiry.ts';
 import { repairDueUs } from './repairs.ts';
 import { firstFalse, wasRecordedFor } from './signals.ts';
 
-type InProgress = Pick<Watched, 'check' | 'watch' | 'record' | 'rules'>;
+type InProgress = Pick<Watched, 'check' | 'watch' | 'record' | 'profile'>;
 
 /**
  * Whether the check must still be recorded. After a fall, a later check may yet show that the change was expected, so
@@ -25,8 +25,8 @@ export function isSignalNeeded(progress: InProgress): boolean {
 
 /** The time until which the run must go on after its last step. The long watch itself is left to a replay. */
 export function runNeededUntilUs(progress: InProgress): number {
-  const { check, watch, rules } = progress;
+  const { check, watch, profile } = progress;
   if (firstFalse(check, watch.forUs)) return 0;
-  const shortEndUs = rules.hasShortWatch ? check.passedUs + SHORT_WATCH_US : 0;
+  const shortEndUs = profile.hasShortWatch ? check.passedUs + SHORT_WATCH_US : 0;
   return Math.max(shortEndUs, watch.kind === 'long' ? repairDueUs(progress) : 0);
 }

@@ -16,13 +16,12 @@ import type { Fall } from './signals.ts';
 
 /** Returns the outcome if the check has recovered in time, in a replay without the later steps. */
 export function* findRecovery(
-  { check, record, rules, canReplay }: Watched,
+  { check, record, canReplay }: Watched,
   fall: Fall,
 ): Inquiry<Outcome | undefined> {
   const { id, isFinal, passedUs, healthyByUs = 0, cluster } = check;
   const hasFault = cluster.impairments.some(({ kind }) => kind === 'fault');
-  if (!canReplay || !rules.letsTransientStatesEnd || hasFault || fall.time >= healthyByUs)
-    return undefined;
+  if (!canReplay || hasFault || fall.time >= healthyByUs) return undefined;
 
   const replay = yield {
     checks: [

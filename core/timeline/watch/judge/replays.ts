@@ -4,6 +4,7 @@ import type { Experiment, ExperimentResult } from '../experiment.ts';
 import { NEVER, type RecordedCheck } from '../record.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { actionCountAfterQueries } from './queries.ts';
+import { isUntouchedByFault } from './select-watch.ts';
 import { type Fall, firstFalse, wasUnknownBy } from './signals.ts';
 
 export interface Replayed extends ExperimentResult {
@@ -42,7 +43,7 @@ export function* watchUnderLoad(watched: Watched, variation: Variation = {}): In
     const slow = yield* watchInReplay(watched, forUs, { ...variation, slowsWorkloads: true });
     const wentWrong = slow.fall
       ? !isNormalEnd(watched, slow.fall)
-      : watched.isNoted && !isClean(slow);
+      : !isClean(slow) && isUntouchedByFault(watched);
     if (!wentWrong) return slow;
   }
   return yield* watchInReplay(watched, forUs, variation);
@@ -52,8 +53,8 @@ export function* watchUnderLoad(watched: Watched, variation: Variation = {}): In
  * Whether the fall is just the normal end of a transient state, such as an election. That does not excuse a combined
  * check in the long watch, since with `not` it claims that the state does not end.
  */
-export function isNormalEnd({ check, watch, rules }: Watched, { isProgress }: Fall): boolean {
-  return rules.letsTransientStatesEnd && isProgress && !(watch.kind === 'long' && check.isCombined);
+export function isNormalEnd({ check, watch }: Watched, { isProgress }: Fall): boolean {
+  return isProgress && !(watch.kind === 'long' && check.isCombined);
 }
 
 /** The outcome of a replay in which the check did not fall. */

@@ -6,19 +6,14 @@
 
 import type { Truth } from '../../../base/util/truth.ts';
 import type { UnwatchedReason } from '../../../result/watches.ts';
-import { heldBeforeFault } from '../../../rules/vacuous/held-before-fault.ts';
-import { tooSoon } from '../../../rules/vacuous/too-soon.ts';
-import { didNotLast } from '../../../rules/watch/did-not-last.ts';
-import { falseLater } from '../../../rules/watch/false-later.ts';
-import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
+import { NEVER } from '../record.ts';
+import type { Watched } from './inquiry.ts';
 import { isLastingQuery } from './queries.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
-
-/** Listing one of these under a check's `without` declares that the check need not stay true. */
-const LASTING_CHECK_CODES = [tooSoon.code, falseLater.code, didNotLast.code];
 
 export interface Watch {
   readonly kind: 'short' | 'long';
@@ -27,9 +22,7 @@ export interface Watch {
    * Set if the check has not reacted to the last disruption, and so may have passed before the disruption took effect.
    * The value is the most lenient `longWatch` rule that counts the check as early.
    */
-  readonly early: WatchRules['longWatch'] | undefined;
-  /** The check is early, but has been unknown for a while since the disruption or damage. */
-  readonly wasUnknown?: boolean;
+  readonly early: WatchProfile['longWatch'] | undefined;
 }
 
 export interface NoWatch {
@@ -40,22 +33,20 @@ export interface NoWatch {
 export function selectWatch(
   check: RecordedCheck,
   record: WatchRecord,
-  rules: WatchRules,
+  profile: WatchProfile,
 ): Watch | NoWatch {
   const none = (reason: UnwatchedReason): NoWatch => ({ kind: 'none', reason });
   if (!followsAction(check, record)) return none('before-first-action');
-  if (!check.isTooSoon && LASTING_CHECK_CODES.some((code) => check.excused.includes(code)))
-    return none('excused');
   // The workloads have stopped before `eventually`, so its `for` has not been tested with them.
-  if (check.forUs !== undefined && check.isFinal && record.hasWorkloads && rules.hasShortWatch)
+  if (check.forUs !== undefined && check.isFinal && record.hasWorkloads && profile.hasShortWatch)
     return { kind: 'short', forUs: check.forUs, early: undefined };
   if (hasOwnDuration(check, record)) return none('own-duration');
 
-  const earliness = earlinessOf(check, record, rules);
-  if (earliness.early && (rules.longWatch !== 'while-impaired' || isImpaired(check)))
-    return { kind: 'long', forUs: LONG_WATCH_US, ...earliness };
-  if (!rules.hasShortWatch) return none('level');
-  return { kind: 'short', forUs: SHORT_WATCH_US, ...earliness };
+  const early = earlinessOf(check, record, profile);
+  if (early && (profile.longWatch !== 'while-impaired' || isImpaired(check)))
+    return { kind: 'long', forUs: LONG_WATCH_US, early };
+  if (!profile.hasShortWatch) return none('expects-failure');
+  return { kind: 'short', forUs: SHORT_WATCH_US, early };
 }
 
 /** A query is an action too, but gives no other query a reason to change. */
@@ -75,8 +66,7 @@ function hasOwnDuration(check: RecordedCheck, { actions }: WatchRecord): boolean
 }
 
 /**
- * Returns the first of these rules by which the check is early, trying none beyond the level's `longWatch`:
- * - `too-soon`: its step has the note `check/too-soon`.
+ * Returns the first of these rules by which the check is early, trying none beyond the profile's `longWatch`:
  * - `after-fault`: it has been true ever since the last disruption, and is not a group's `always` or `never`.
  * - `while-impaired`: it has not been false since the last disruption, or since the last damage.
  *
@@ -86,30 +76,42 @@ function hasOwnDuration(check: RecordedCheck, { actions }: WatchRecord): boolean
 function earlinessOf(
   check: RecordedCheck,
   record: WatchRecord,
-  { longWatch }: WatchRules,
-): Pick<Watch, 'early' | 'wasUnknown'> {
-  if (check.isTooSoon) return { early: 'too-soon' };
-  if (longWatch === 'too-soon' || check.excused.includes(heldBeforeFault.code))
-    return { early: undefined };
-
+  { longWatch }: WatchProfile,
+): Watch['early'] {
   const isRecent = (timeUs: number) => check.passedUs - timeUs < LONG_WATCH_US;
-  // A fault can make a check true at the instant at which it begins, so include the value just before that.
-  const valuesSince = (timeUs: number) => pastSince(check, timeUs - 1);
+  // A fault can make a check true at the instant at which it begins, so include the value just before that. But if a
+  // harmless command has ended at that instant, the change is its work, as with `touch` before a check of the file.
+  const endsCommand = (timeUs: number) =>
+    record.actions.some(
+      ({ endedUs, disruptedUs, isHeal }) =>
+        endedUs === timeUs && disruptedUs === undefined && !isHeal,
+    );
+  const valuesSince = (timeUs: number) =>
+    pastSince(check, endsCommand(timeUs) ? timeUs : timeUs - 1);
   const { lastDamageUs } = check.cluster;
   const disruption = lastDisruption(check, record);
   const sinceDisruption =
     disruption && isRecent(disruption.endedUs) ? valuesSince(disruption.beganUs) : undefined;
-  if (check.owner !== 'group' && sinceDisruption?.every(isTrue)) return { early: 'after-fault' };
-  if (longWatch === 'after-fault') return { early: undefined };
+  if (check.owner !== 'group' && sinceDisruption?.every(isTrue)) return 'after-fault';
+  if (longWatch === 'after-fault') return undefined;
 
   const sinceDamage = isRecent(lastDamageUs) ? valuesSince(lastDamageUs) : undefined;
   const periods = [sinceDisruption, sinceDamage];
-  if (periods.some((values) => values?.every(isTrue))) return { early: 'while-impaired' };
+  if (periods.some((values) => values?.every(isTrue))) return 'while-impaired';
 
   // A znode is unknown during an election, which is no reaction of its own. A metric is unknown until it has a value.
   const wasNeverFalse = periods.some((values) => values && !values.includes(false));
-  if (check.readsMeasure || !wasNeverFalse) return { early: undefined };
-  return { early: 'while-impaired', wasUnknown: true };
+  return wasNeverFalse && !check.readsMeasure ? 'while-impaired' : undefined;
+}
+
+/** Whether the record shows that the check was true before the last disruption, and has been ever since. */
+export function isUntouchedByFault({
+  check,
+  record,
+  watch,
+}: Pick<Watched, 'check' | 'record' | 'watch'>): boolean {
+  if (watch.early !== 'after-fault' || check.owner !== 'expect') return false;
+  return (check.past[0]?.time ?? NEVER) <= lastDisruption(check, record)!.beganUs + INSTANT_US;
 }
 
 function isTrue(truth: Truth): boolean {
@@ -119,8 +121,9 @@ function isTrue(truth: Truth): boolean {
 /**
  * Disruptive steps in a row count as one: after "kill A, kill B", the check that A is gone has reacted, although it did
  * so before the last step. The series ends where time passes, or where the timeline has already checked this subject.
+ * The fault that ends a timeline stands alone for a check that follows at once, since nothing else will test it.
  */
-function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) {
+export function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) {
   let startIndex = actions
     .slice(0, check.actionCount)
     .findLastIndex((action) => isDisruptionBefore(check, action));
@@ -130,8 +133,15 @@ function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) 
     actions[at - 1]?.disruptedUs !== undefined &&
     actions[at]!.beganUs <= actions[at - 1]!.endedUs + INSTANT_US &&
     !checks.some((other) => other.actionCount === at && overlap(other.subjects, check.subjects));
-  while (continuesSeries(startIndex)) startIndex--;
+  if (!followsLastFault(check, actions)) while (continuesSeries(startIndex)) startIndex--;
   return { beganUs: actions[startIndex]!.beganUs, endedUs };
+}
+
+/** Whether the check has no `within`, and the last action of the timeline is a fault before it. */
+export function followsLastFault(check: RecordedCheck, actions: WatchRecord['actions']): boolean {
+  const { owner, isFinal, awaitedFromUs, actionCount } = check;
+  const isPlain = owner === 'expect' && !isFinal && awaitedFromUs === undefined;
+  return isPlain && actionCount === actions.length && actions.at(-1)!.isFault;
 }
 
 export function isImpaired({ cluster, passedUs }: RecordedCheck): boolean {

@@ -12,7 +12,7 @@ import type { Inquiry, Watched } from './inquiry.ts';
 import { watchInReplay } from './replays.ts';
 import { type Fall, isDisruptionBefore, pastSince, turnedTrueUs } from './signals.ts';
 
-export type Recorded = Pick<Watched, 'check' | 'record' | 'rules'>;
+export type Recorded = Pick<Watched, 'check' | 'record'>;
 
 /**
  * Whether the timeline let time pass between the disruption that leads to this fall and the check. A fault after the
@@ -23,7 +23,7 @@ export type Recorded = Pick<Watched, 'check' | 'record' | 'rules'>;
  */
 export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, record, canReplay } = watched;
-  const lastWaitUs = waitedUntilUs(watched);
+  const lastWaitUs = endOfElapsedTimeUs(watched);
   const damaging = damagingAction(check, record);
   const isDamageFresh = damaging && check.cluster.lastDamageUs >= lastWaitUs;
   const fresh = unique([
@@ -40,16 +40,14 @@ export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolea
 
 /** Whether the timeline let time pass between the last disruption and the check. */
 export function hasWaited(recorded: Recorded): boolean {
-  return waitedUntilUs(recorded) >= 0 && disruptionsSinceLastWait(recorded).length === 0;
+  return endOfElapsedTimeUs(recorded) >= 0 && disruptionsSinceLastWait(recorded).length === 0;
 }
 
 /**
  * Returns how long after the last disruption the check came, if that was so brief that the author may not have meant a
  * wait.
  */
-export function incidentalWaitUs({ check, record, rules }: Recorded): number | undefined {
-  if (!rules.countsElapsedTime) return undefined;
-
+export function incidentalWaitUs({ check, record }: Recorded): number | undefined {
   const lastDisruption = disruptionsBefore(check, record).at(-1);
   if (!lastDisruption || endOfStatedWaitUs(check) > lastDisruption.disruptedUs!) return undefined;
 
@@ -58,15 +56,10 @@ export function incidentalWaitUs({ check, record, rules }: Recorded): number | u
 }
 
 function disruptionsSinceLastWait(recorded: Recorded): Action[] {
-  const lastWaitUs = waitedUntilUs(recorded);
+  const lastWaitUs = endOfElapsedTimeUs(recorded);
   return disruptionsBefore(recorded.check, recorded.record).filter(
     ({ disruptedUs }) => disruptedUs! >= lastWaitUs,
   );
-}
-
-/** When the timeline last finished waiting before the check; minus infinity if it never waited. */
-function waitedUntilUs({ check, record, rules }: Recorded): number {
-  return rules.countsElapsedTime ? endOfElapsedTimeUs(check, record) : endOfStatedWaitUs(check);
 }
 
 /** If the check was unknown just before it turned true (`at(-2)`), as during an election, that counts as a wait too. */
@@ -80,13 +73,13 @@ function endOfStatedWaitUs(check: RecordedCheck): number {
 
 /**
  * Returns the end of the last stretch of time that follows a disruption or damage, and in which nothing was causing
- * either.
+ * either. That is minus infinity if the timeline never waited.
  *
  * The time that it takes to cause the disruption is no wait. `hdfs --daemon stop datanode` returns a second after the
  * exit, and a check right after it is as premature as one right after a kill. Whatever runs next is a wait, be it
  * another step or the next command on the same line.
  */
-function endOfElapsedTimeUs(check: RecordedCheck, record: WatchRecord): number {
+function endOfElapsedTimeUs({ check, record }: Recorded): number {
   const damaging = damagingAction(check, record);
   const acts = [
     ...disruptionsBefore(check, record).map((action) => periodOfAct(action, action.disruptedUs!)),

@@ -11,7 +11,7 @@ import { whyNotJoined } from '../../../plugin/matchers/joined.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import { hostOfLane } from '../../../simulator/kernel/host-lanes.ts';
 import type { RecordOf } from '../../../simulator/kernel/trace.ts';
-import { isSignalEvent } from '../../assertions/action-log.ts';
+import { isSignalEvent } from '../../assertions/signal-events.ts';
 import { type ClusterAtCheck, type DaemonExit, type Impairment, NEVER } from '../record.ts';
 import type { StepLog } from './step-log.ts';
 import type { WatchContext } from './watch-context.ts';

@@ -90,7 +90,7 @@ export class Recorder {
 
   /** Returns the checks from a step that begins now to the next fault, unless an earlier call has returned them. */
   checksComingUp(step: Step): WatchableCheck[] {
-    const { order } = this.context.actions;
+    const { stepOrder: order } = this.context;
     // A loop over a selector, or `choose`, is about to select its steps, which changes the checks that come next.
     if (step.verb === 'steps' && (step.over ?? step.choose) !== undefined) this.announced.clear();
     if (!order.has(step) || this.announced.has(step)) return [];
@@ -129,7 +129,7 @@ export class Recorder {
       isTransient: lapse?.wasTransient ?? passed.isTransient?.(check) ?? false,
       healthyByUs:
         check.kind === 'check' && check.expectation === 'cluster' ? passed.deadlineUs : undefined,
-      isTooSoon: passed.isTooSoon ?? false,
+      awaitedFromUs: passed.awaitedFromUs,
       hasLapsed: lapse !== undefined,
       past: this.pastOf(watchable, names),
       after: undefined,
@@ -164,14 +164,14 @@ export class Recorder {
 
   /** Adds a query that has just passed. Its past is known only if it had to be retried. */
   addQuery(step: Step, { mismatchedUs, statesResult }: RepeatableCommand): void {
-    const { scenario, timeline } = this.context;
+    const { timeline } = this.context;
     const retried: Sample[] = [
       { time: mismatchedUs ?? 0, truth: false },
       { time: timeline.now, truth: true },
     ];
 
     this.checks.push({
-      ...declarationOfQuery(step, this.commandIds.get(step)!, scenario),
+      ...declarationOfQuery(step, this.commandIds.get(step)!),
       statesResult,
       subjects: [],
       passedUs: timeline.now,
@@ -179,7 +179,6 @@ export class Recorder {
       actionCount: this.steps.actions.length,
       isFinal: false,
       isTransient: false,
-      isTooSoon: false,
       hasLapsed: false,
       past: mismatchedUs === undefined ? [] : retried,
       after: undefined,

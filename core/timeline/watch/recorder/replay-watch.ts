@@ -87,7 +87,7 @@ export class ReplayWatch implements RunObserver {
     if (this.experiment.recordsPast) {
       if (recorder.checksComingUp(step).some((upcoming) => unopened.has(upcoming)))
         recorder.history.add([...unopened.keys()]);
-      if (this.context.actions.order.has(step)) recorder.history.update(names);
+      if (this.context.stepOrder.has(step)) recorder.history.update(names);
     }
     this.suspendIfReady();
   }

@@ -8,7 +8,7 @@
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Subject } from '../../../rules/judge.ts';
 import type { Step } from '../../../scenario/model.ts';
-import type { WatchRules } from '../../../scenario/watch-levels.ts';
+import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
 import type { FailureReason } from '../../failure-draft.ts';
 import type { RunObserver } from '../../observer.ts';
 import type { PassedChecks, StepOutcome } from '../../outcome.ts';
@@ -38,7 +38,7 @@ export class RunWatch implements RunObserver {
 
   constructor(
     private readonly context: WatchContext,
-    private readonly rules: WatchRules,
+    private readonly profile: WatchProfile,
   ) {
     this.recorder = new Recorder(context);
   }
@@ -60,24 +60,18 @@ export class RunWatch implements RunObserver {
     this.earliestEndUs = Math.max(this.earliestEndUs, timeUs);
   }
 
-  /** Below strict level 3, checks are watched only in a replay. */
-  private get recordsSignals(): boolean {
-    return this.rules.longWatch !== 'too-soon';
-  }
-
   onStepBegin(step: Step, { names, path }: StepScope): void {
     const { recorder } = this;
     recorder.steps.begins(step, path);
-    if (!this.recordsSignals) return;
     recorder.history.add(recorder.checksComingUp(step));
-    if (this.context.actions.order.has(step)) recorder.history.update(names);
+    if (this.context.stepOrder.has(step)) recorder.history.update(names);
   }
 
   onStepPass(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
     this.recorder.steps.ends(step, beganUs, outcome);
     for (const check of this.followed) this.closeIfDone(check);
     if (outcome.passed) this.addChecksOf(step, names, outcome.passed);
-    if (outcome.repeatable && this.rules.repeatsQueries && this.recorder.steps.wasQuery(step))
+    if (outcome.repeatable && this.profile.repeatsQueries && this.recorder.steps.wasQuery(step))
       this.recorder.addQuery(step, outcome.repeatable);
     this.recorder.forget(step);
   }
@@ -114,18 +108,18 @@ export class RunWatch implements RunObserver {
     failure: { error: Text; isFailureOfRun: boolean },
     subject: Subject,
   ): void {
-    const { hasShortWatch } = this.rules;
-    this.context.observe({ kind: 'watch-failed', ...failure, hasShortWatch }, subject);
+    if (this.profile.hasShortWatch)
+      this.context.observe({ kind: 'watch-failed', ...failure }, subject);
   }
 
   private addChecksOf(step: Step | undefined, names: BoundNames, passed: PassedChecks): void {
-    const { recorder, rules } = this;
+    const { recorder, profile } = this;
     const { timeline } = this.context;
     for (const watchable of recorder.checksOf(step)) {
       const check = recorder.add(watchable, names, passed);
-      if (!this.recordsSignals || check.owner === 'wait' || check.forUs !== undefined) continue;
+      if (check.owner === 'wait' || check.forUs !== undefined) continue;
 
-      const watch = selectWatch(check, recorder.recordWithoutSignals, rules);
+      const watch = selectWatch(check, recorder.recordWithoutSignals, profile);
       if (watch.kind === 'none') continue;
 
       const onError = (error: unknown) =>
@@ -156,11 +150,11 @@ export class RunWatch implements RunObserver {
   }
 
   private stateOf({ check, watch }: Followed) {
-    const { recorder, rules } = this;
+    const { recorder, profile } = this;
     return {
       check: recorder.withSignal(check),
       watch,
-      rules,
+      profile,
       record: recorder.recordWithoutSignals,
     };
   }

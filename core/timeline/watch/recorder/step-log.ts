@@ -7,8 +7,8 @@ import { allSteps, type Step } from '../../../scenario/model.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { Transient } from '../../../simulator/host/system.ts';
 import type { RecordOf } from '../../../simulator/kernel/trace.ts';
-import { isSignalEvent } from '../../assertions/action-log.ts';
-import { changesCluster, isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
+import { isSignalEvent } from '../../assertions/signal-events.ts';
+import { changesCluster, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { StepOutcome } from '../../outcome.ts';
 import {
   type Action,
@@ -32,7 +32,6 @@ export class StepLog {
   readonly ids: ReadonlyMap<Step, StepId>;
   readonly idsByPath = new Map<string, StepId>();
   lastWaitUs = Number.NEGATIVE_INFINITY;
-  private lastSignalUs = Number.NEGATIVE_INFINITY;
   /** Of the running actions that have started a program or made a change: whether they have only read so far. */
   private readonly haveOnlyRead = new Map<Action, boolean>();
   private readonly running = new Map<Step, OpenAction>();
@@ -98,13 +97,10 @@ export class StepLog {
 
     const { now } = this.context.timeline;
     const hasWithin = 'within' in step && step.within !== undefined;
-    const isSleep = isAction(step) && !changesCluster(step);
     this.ended[id] = {
       beganUs,
       endedUs: now,
       awaitsOutput: hasWithin && !passed,
-      hasWithin,
-      sleptThroughSignal: isSleep && this.lastSignalUs > beganUs,
     };
     if (statesDuration(step)) this.waited();
 
@@ -141,7 +137,6 @@ export class StepLog {
     const { timeline, registry, view } = this.context;
     const role = event.data.program ?? view.event(event).process;
     if (!isDaemonRole(registry, role)) return;
-    if (isSignalEvent(event)) this.lastSignalUs = timeline.now;
     for (const action of this.running.values()) {
       action.disruptedUs = timeline.now;
       if (isSignalEvent(event))

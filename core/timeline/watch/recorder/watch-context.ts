@@ -1,13 +1,13 @@
 /** The parts of a run that the recorder reads. */
 
-import type { ActionLog } from '../../assertions/action-log.ts';
+import type { StepOrder } from '../../assertions/step-order.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { BackgroundJobs } from '../../view/background-jobs.ts';
 import type { FaultState } from '../../view/fault-state.ts';
 import type { ViewSources } from '../../view/step-view.ts';
 
 export interface WatchContext extends RunContext {
-  readonly actions: Pick<ActionLog, 'order'>;
+  readonly stepOrder: StepOrder;
   readonly jobs: BackgroundJobs;
   readonly faultState: FaultState;
   /** The faults that are still waiting for their trigger, by id. */

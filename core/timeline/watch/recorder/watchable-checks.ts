@@ -9,7 +9,7 @@ import { allSteps, type ScenarioModel, type Step } from '../../../scenario/model
 import type { MonitoredChecks } from '../../../scenario/monitors.ts';
 import { type Check, type Leaf, leaves } from '../../../scenario/step-parts.ts';
 import { checksOf, eventKindsReadByChecks } from '../../assertions/check-needs.ts';
-import { isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
+import { stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { StepView } from '../../view/step-view.ts';
 import type { DeclaredCheck, RecordedSubject } from '../record.ts';
@@ -41,11 +41,7 @@ export function numberCommands(scenario: ScenarioModel, firstId: number): Map<St
   return new Map(commands.map((step, index) => [step, firstId + index]));
 }
 
-export function declarationOfQuery(
-  step: Step,
-  id: number,
-  { silencedNotes = [] }: ScenarioModel,
-): DeclaredCheck {
+export function declarationOfQuery(step: Step, id: number): DeclaredCheck {
   return {
     id,
     title: step.title,
@@ -53,7 +49,6 @@ export function declarationOfQuery(
     stepAt: step.at,
     owner: 'query',
     forUs: undefined,
-    excused: silencedNotes,
     isCombined: false,
     readsMeasure: false,
     claimsSurvival: false,
@@ -77,33 +72,19 @@ function negation(check: Check): Check {
 
 export function declarationOf(
   { id, check, step }: WatchableCheck,
-  { scenario, registry }: RunContext,
+  { registry }: RunContext,
 ): DeclaredCheck {
-  const stepLeaves = leaves(step?.verb === 'expect' ? step.checks : [check]);
   return {
     id,
     title: check.title,
     at: check.at,
     stepAt: step?.at,
     owner: step?.verb === 'steps' ? 'group' : (step?.verb ?? 'scenario'),
-    isOfWaitingGroup: step?.verb === 'steps' && !endsWithAction(step),
     forUs: step?.verb === 'expect' ? step.throughout : undefined,
-    excused: [
-      ...stepLeaves.flatMap(({ excused = [] }) => excused),
-      ...(scenario.silencedNotes ?? []),
-    ],
     isCombined: check.kind !== 'check',
     readsMeasure: leaves([check]).some(({ expectation }) => expectation === 'measure'),
     claimsSurvival: leaves([check]).every((leaf) => readsPresentState(leaf, registry)),
   };
-}
-
-function endsWithAction(group: Step<'steps'>): boolean {
-  const takesTime = (step: Step) =>
-    step.verb === 'wait' ||
-    (step.verb === 'expect' && (step.within ?? step.throughout) !== undefined);
-  const last = allSteps(group.steps).findLast((step) => isAction(step) || takesTime(step));
-  return last !== undefined && isAction(last);
 }
 
 /** With `except`, the author expects a takeover, which has not happened if the check was true all along. */

@@ -21,7 +21,7 @@ describe('candidates', () => {
     [['va'], ['validate']],
     [
       ['run', '--s'],
-      ['--seed', '--seeds', '--shard', '--software', '--strict-level', '--slack', '--strict'],
+      ['--seed', '--seeds', '--shard', '--software', '--strict', '--slack'],
     ],
     [['run', '--seed', '3', '--see'], ['--seeds']],
     [

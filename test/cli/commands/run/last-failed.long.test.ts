@@ -141,7 +141,7 @@ test('repeats each run with its own options, which a run without them does not c
   expect(stored()).not.toContain('size.yaml');
 });
 
-test('repeats the strict level, and a laxer run does not clear the failure', async () => {
+test('a run that is not strict does not clear a strict failure', async () => {
   const timeline = [
     { fault: 'pause', process: 'leader QuorumPeerMain' },
     { expect: { count: 'follower QuorumPeerMain', is: 2 } },
@@ -151,7 +151,7 @@ test('repeats the strict level, and a laxer run does not clear the failure', asy
     JSON.stringify({ cluster: 'quorate/zookeeper', timeline }),
   );
   const codes = [];
-  for (const flags of [['--strict'], [], ['--last-failed']])
+  for (const flags of [[], ['--no-strict'], ['--last-failed']])
     codes.push((await run('lax.yaml', ...flags)).code);
   expect(codes).toEqual([1, 0, 1]);
 });

@@ -19,7 +19,7 @@ test.each([
     's.yaml': `cluster: { hosts: { m1: { roles: QuorumPeerMain } }, restart-times: ${times} }
 timeline: [${step}, { expect: { cluster: whole }, within: 1m }]`,
   });
-  const { code, stdout } = await here.run(`run s.yaml ${seeds} --strict-level 3 -j 1`);
+  const { code, stdout } = await here.run(`run s.yaml ${seeds} --strict -j 1`);
   expect(code, stdout).toBe(0);
   expect(stdout.split('restart-times: { QuorumPeerMain: 1s..10s }').length - 1, stdout).toBe(notes);
 });

@@ -43,9 +43,9 @@ test.each([
   const discarded: ExecutedRun[] = [];
   const { report } = await withRetries(
     { execute: async () => pending.shift()!, discard: async (attempt) => discarded.push(attempt) },
-    stub({ stallRetries: 2, strictLevel: undefined }),
+    stub({ stallRetries: 2, isStrict: true }),
   );
 
   expect([report.seed, discarded.length]).toEqual([counted, executed - 1]);
-  expect(report.vacuous.filter(({ isMinor }) => isMinor)).toHaveLength(executed - 1);
+  expect(report.vacuous.filter(({ effect }) => effect === 'informs')).toHaveLength(executed - 1);
 });

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { project } from '../../../plugins/node/support.ts';
+import { play } from '../../../support/play.ts';
 
 /** Each host keeps its values in memory, and tells no other. */
 const SERVER = `const values = new Map(), items = [];

@@ -2,8 +2,8 @@
 
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { HA, project, zooCfg } from '../../../features/assess/project.ts';
+import { play } from '../../../support/play.ts';
 
 const CALL_LIMIT = 'ipc.client.rpc-timeout.ms';
 const inline = { executor: 'inline' } as const;

@@ -2,13 +2,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { CORE_SITE, hadoopSite } from '../../../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { keysInRelease } from '../../../../plugins/hadoop-common/conf/release-keys.ts';
 import { HADOOP } from '../../../../plugins/hadoop-common/releases.ts';
 import { HBASE_SITE } from '../../../../plugins/hbase/conf/places.ts';
 import { releases as hbase } from '../../../../plugins/hbase/releases.ts';
 import { compareReleases } from '../../../../tools/record/key-differences.ts';
+import { play } from '../../../support/play.ts';
 
 const OF_3_4 = 'dfs.client.pipeline.recovery.max-retries';
 

@@ -1,7 +1,7 @@
 /** The pages and metrics that older releases of Hadoop lack. */
 
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const METRICS = ['UnderReplicatedBlocks', 'NumActiveClients', 'LowRedundancyBlocks'];
 

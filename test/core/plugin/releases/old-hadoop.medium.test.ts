@@ -1,8 +1,8 @@
 /** Names, ports and commands on older releases of Hadoop. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { releases as hbaseReleases } from '../../../../plugins/hbase/releases.ts';
+import { play } from '../../../support/play.ts';
 
 const HA_CLIENT = Object.entries({
   'fs.defaultFS': 'hdfs://ns',

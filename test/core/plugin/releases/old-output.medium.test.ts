@@ -1,7 +1,7 @@
 /** The output that scripts parse has the format of the selected Hadoop release. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const prints = (run: string, text: string) => ({ host: 'a', run, expect: text });
 const lacks = (command: string, pattern: string) => ({

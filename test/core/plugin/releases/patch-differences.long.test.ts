@@ -1,8 +1,8 @@
 /** Early patch releases fail where the last release of their line recovers. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { shortNotes } from '../../../../report/summary/short-notes.ts';
+import { play } from '../../../support/play.ts';
 
 const HA_HOSTS = {
   'z[1:3]': { roles: ['QuorumPeerMain', 'JournalNode', 'DataNode'] },

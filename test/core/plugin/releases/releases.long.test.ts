@@ -8,11 +8,11 @@ import {
 } from '../../../../core/plugin/declarations/releases.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { PluginCatalog } from '../../../../features/import/systems.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { listFailureModes } from '../../../../features/trials/failure-modes.ts';
 import { HADOOP } from '../../../../plugins/hadoop-common/releases.ts';
 import { openEngine } from '../../../../ui/engine/engine.ts';
 import { project } from '../../../features/assess/project.ts';
+import { play } from '../../../support/play.ts';
 import { embeddedIn } from '../../../support/web-page.ts';
 
 const CALL_LIMIT = 'ipc.client.rpc-timeout.ms';

@@ -12,7 +12,7 @@ const projectWith = (version: string) =>
   });
 
 test.each([
-  ['run a.yaml --strict-level 3', 'PASS .*'],
+  ['run a.yaml --strict', 'PASS .*'],
   ['run a.yaml --seeds 1..2', 'passes with 2 seeds '],
   ['run a.yaml --reporter dot', '1 passed releases '],
   ['run a.yaml --reporter tap', 'ok 1 .* # '],

@@ -1,9 +1,9 @@
-/** A verdict names an unconfirmed release, and strict level 5 fails it until the cluster accepts it by name. */
+/** A verdict names an unconfirmed release, and is UNKNOWN until the cluster accepts it by name. */
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import { play, playAll } from '../../../../features/test-api/index.ts';
 import { formatReleaseRemarks } from '../../../../report/summary/release-remarks.ts';
+import { play, playAll } from '../../../support/play.ts';
 
 const CODE = 'check/unconfirmed-release';
 const timeline = [{ host: 'm1', run: 'true' }];
@@ -15,13 +15,12 @@ function scenarioWith(changes: object) {
 }
 
 test.each([
-  [{}, 4, undefined],
-  [{}, 5, CODE],
-  [{ 'accepted-releases': 'zookeeper=3.7.2' }, 5, undefined],
-  [{ 'accepted-releases': ['zookeeper=3.7', 'zookeeper=CDH-7.9.9'] }, 5, CODE],
-  [{ without: { warning: CODE, because: 'any release will do' } }, 5, CODE],
-] as const)('with %j, level %i fails with %s', async (changes, strictLevel, by) => {
-  const run = await play(scenarioWith(changes), { strictLevel });
+  [{}, CODE],
+  [{ 'accepted-releases': 'zookeeper=3.7.2' }, undefined],
+  [{ 'accepted-releases': ['zookeeper=3.7', 'zookeeper=CDH-7.9.9'] }, CODE],
+  [{ without: { warning: CODE, because: 'any release will do' } }, undefined],
+] as const)('with %j, the run fails with %s', async (changes, by) => {
+  const run = await play(scenarioWith(changes), { strict: true });
   expect(run.failure?.by).toBe(by);
 });
 
@@ -46,7 +45,7 @@ test('each cell of a matrix needs its own release accepted', async () => {
   });
   const matrix = { version: ['3.7.1', '3.7.2', '3.9.2'] };
 
-  const runs = await playAll({ ...scenario, matrix }, { strictLevel: 5 });
+  const runs = await playAll({ ...scenario, matrix }, { strict: true });
 
   expect(runs.map(({ failure }) => failure?.by)).toEqual([undefined, CODE, undefined]);
   expect(runs[1]!.failure?.hint).toContain('accepted-releases: [zookeeper=3.7.2]');
@@ -74,7 +73,7 @@ test.each([
     timeline: [{ host: 'm1', run: command }],
   };
 
-  const run = await play(scenario, { plugins: [storePlugin(claims)], strictLevel: 5 });
+  const run = await play(scenario, { plugins: [storePlugin(claims)], strict: true });
 
   run.expectPassed();
   expect(formatReleaseRemarks([run.result])).toEqual(remarks);
@@ -95,8 +94,8 @@ test.each([
   ['3.4.6.2.6.4.0-91', ['ZooKeeper 3.4.6.2.6.4.0-91 simulated as 3.4.14']],
   ['3.4.14', []],
   ['3.4', []],
-])('the patch release %s passes level 5 with the remarks %j', async (zookeeper, remarks) => {
-  const run = await play(scenarioWith({ software: { zookeeper } }), { strictLevel: 5 });
+])('the patch release %s passes with the remarks %j', async (zookeeper, remarks) => {
+  const run = await play(scenarioWith({ software: { zookeeper } }), { strict: true });
 
   run.expectPassed();
   expect(formatReleaseRemarks([run.result])).toEqual(remarks);

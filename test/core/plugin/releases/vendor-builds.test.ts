@@ -1,8 +1,8 @@
 /** A vendor's build may have backports, so it runs what its Apache base lacks, with a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { imported } from '../../../features/import/support.ts';
+import { play } from '../../../support/play.ts';
 
 async function absencesIn(cluster: object, commands: readonly string[]): Promise<string[]> {
   const timeline = commands.map((run) => ({ host: 'a', run }));

@@ -12,9 +12,9 @@ import {
   type System,
   t,
 } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { failureReport } from '../../../../report/failure/model/report.ts';
 import { describeHistory } from '../../../../report/summary/history.ts';
+import { play } from '../../../support/play.ts';
 
 interface Behaviour {
   readonly lagMs?: number;

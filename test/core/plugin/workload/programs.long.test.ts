@@ -1,8 +1,8 @@
 /** `set` and `append` in the cluster file of a Node program. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { project } from '../../../plugins/node/support.ts';
+import { play } from '../../../support/play.ts';
 
 /** At each start, it calls the array method that `DROP` names on its log. */
 const STORE = `const fs = require('fs');

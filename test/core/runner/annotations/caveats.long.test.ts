@@ -1,8 +1,8 @@
 /** A note that several daemons share stays true of each. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { formatCaveat } from '../../../../report/outcome.ts';
+import { play } from '../../../support/play.ts';
 
 test('a note pairs each program with its own hosts, and does not deny a property that they honour', async () => {
   const text = `cluster:

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
 import type { Random } from '../../../../core/simulator/host/system.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const SERVERS = ['s1', 's2', 's3'];
 

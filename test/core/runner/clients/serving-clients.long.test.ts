@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, type WritesDefinition } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const serving = { cluster: 'serving' };
 const notServing = { not: serving };
@@ -64,7 +64,7 @@ test('a fault that the servers cannot judge passes the check if the clients can 
     { fault: 'disk', host: 'm1', dir: '/backup', is: 'full' },
     { expect: serving },
   ];
-  (await play({ cluster: zookeeper, timeline }, { strictLevel: 2 })).expectPassed();
+  (await play({ cluster: zookeeper, timeline }, { strict: true })).expectPassed();
 });
 
 test('the check holds from the instant of a heal, and until the instant of a fault', async () => {
@@ -160,13 +160,13 @@ test('an outage in the first half of a script is found', async () => {
 
 const manyChecks = { repeat: 70, steps: [{ wait: '10ms' }, { expect: serving }] };
 
-test('strict level 2 tries the moments that other runs skip', async () => {
+test('a strict run tries the moments that other runs skip', async () => {
   const briefOutage = { steps: [{ wait: '15ms' }, { ...hide, for: '10ms' }] };
   const scenario = { cluster: zookeeper, timeline: [{ parallel: [manyChecks, briefOutage] }] };
   const sampled = await play(scenario);
   sampled.expectPassed();
   expect(sampled.report()).toContain('tested only 32 of 70 points in time');
-  const complete = await play(scenario, { strictLevel: 2 });
+  const complete = await play(scenario, { strict: true });
   expect(complete.expectFailed().actual).toContain('a new `zookeeper` client on c1');
 });
 

@@ -1,7 +1,7 @@
-/** A background job that outlives the run fails strict level 2 only if it would have caused a disruption. */
+/** A background job that outlives the run leaves it unknown only if it would have caused a disruption. */
 
 import { expect, test } from 'vitest';
-import { resultAt, verdictsByLevel } from '../../../support/strict.ts';
+import { strictResult, strictVerdict } from '../../../support/strict.ts';
 
 const NOTE = 'check/harm-pending';
 const BOTH_RUN = '{ expect: { count: Agent, is: 2 } }';
@@ -20,9 +20,9 @@ test.each([
   ['echo "sleep 5; COMMAND" >job.sh; bash job.sh &', 'poweroff'],
   ['ssh m2 "(sleep 5; COMMAND) >/dev/null 2>&1 &"', 'reboot'],
   ['while true; do sleep 100; COMMAND; done &', 'reboot'],
-])('level 2 fails `%s` with %s, but not with a harmless command', async (job, disruption) => {
+])('`%s` is in doubt with %s, but not with a harmless command', async (job, disruption) => {
   const failureWith = async (command: string) =>
-    (await resultAt(2, scenario(job.replace('COMMAND', command)))).failure;
+    (await strictResult(scenario(job.replace('COMMAND', command)))).failure;
   expect(await failureWith(disruption)).toMatchObject({ by: NOTE, at: { line: 3 } });
   expect(await failureWith('date')).toBeUndefined();
 });
@@ -37,14 +37,8 @@ test.each([
 eventually: { name: known, file: /missing, host: m1 }
 fails: { by: known }`,
 ])('a background job counts as disruptive if it makes this check false: %s', async (last) => {
-  expect(await verdictsByLevel(scenario('(sleep 9; rm /etc/hosts) &', last))).toEqual([
-    'passed',
-    NOTE,
-  ]);
-  expect(await verdictsByLevel(scenario('(sleep 9; ls /etc/hosts) &', last))).toEqual([
-    'passed',
-    'passed',
-  ]);
+  expect(await strictVerdict(scenario('(sleep 9; rm /etc/hosts) &', last))).toBe(NOTE);
+  expect(await strictVerdict(scenario('(sleep 9; ls /etc/hosts) &', last))).toBe('passed');
 });
 
 test.each([
@@ -52,26 +46,22 @@ test.each([
   ['(sleep 9; reboot) & kill $!', '{ wait: 1s }'],
   ['(sleep 9; pkill -f Agent) &', '{ wait: 10s }'],
 ])('`%s` leaves no pending job after %s', async (command, last) => {
-  const { vacuous } = await resultAt(1, scenario(command, last));
+  const { vacuous } = await strictResult(scenario(command, last));
   expect(vacuous.filter(({ code }) => code)).toEqual([]);
 });
 
-test('for a disruptive background job, level 1 prints a note, and level 2 reports the same run', async () => {
-  const text = scenario('(sleep 9; reboot) &');
-  const [first, second] = [await resultAt(1, text), await resultAt(2, text)];
-  expect(first.passed).toBe(true);
-  expect(first.vacuous.map(({ code }) => code)).toContain('check/job-running');
-  expect(second.traceHash).toBe(first.traceHash);
-  expect(second.failure?.message).toContain('m1 shuts down');
+test('the note says what a disruptive background job would have done', async () => {
+  const { failure } = await strictResult(scenario('(sleep 9; reboot) &'));
+  expect(failure?.message).toContain('m1 shuts down');
 });
 
 test('a job that sleeps too long to be observed is not assumed to be harmless', async () => {
-  expect(await verdictsByLevel(scenario('(sleep 30d; reboot) &'))).toEqual(['passed', NOTE]);
+  expect(await strictVerdict(scenario('(sleep 30d; reboot) &'))).toBe(NOTE);
 });
 
 test('a cluster can suppress the pending-harm note', async () => {
   const without = [{ warning: NOTE, because: 'it is a safety net' }];
-  expect((await resultAt(2, scenario('(sleep 9; reboot) &'), { without })).passed).toBe(true);
+  expect((await strictResult(scenario('(sleep 9; reboot) &'), { without })).passed).toBe(true);
 });
 
 test.each([
@@ -81,13 +71,13 @@ test.each([
   ['echo "* * * * * reboot" | crontab - || true', 'check/job-not-scheduled'],
   ['crontab -u root -l || crontab -r || true', 'passed'],
   ['command -v at || echo at noon', 'passed'],
-])('at level 2, `%s` gives %s', async (command, verdict) => {
-  expect(await verdictsByLevel(scenario(command))).toEqual(['passed', verdict]);
+])('`%s` gives %s', async (command, verdict) => {
+  expect(await strictVerdict(scenario(command))).toBe(verdict);
 });
 
 test('a background client may exit after the checks that rely on it, but must not cause a disruption afterwards', async () => {
   const last = '{ wait: 1s }\neventually: { file: /root/out, host: m1 }';
   const client = '(echo held; sleep 60) | cat >out; rm out';
-  expect((await resultAt(2, scenario(`(${client}) &`, last))).failure).toBeUndefined();
-  expect((await resultAt(2, scenario(`(${client}; reboot) &`, last))).failure?.by).toBe(NOTE);
+  expect((await strictResult(scenario(`(${client}) &`, last))).failure).toBeUndefined();
+  expect((await strictResult(scenario(`(${client}; reboot) &`, last))).failure?.by).toBe(NOTE);
 });

@@ -1,19 +1,19 @@
 /**
- * Disruptive commands that are not modelled: their refusal, the warning before a run, and the note that fails
- * `--strict`.
+ * Disruptive commands that are not modelled: their refusal, the warning before a run, and the note that makes it
+ * UNKNOWN.
  */
 
 import { expect, test } from 'vitest';
-import { applyStrict } from '../../../../core/runner/verdict/verdict.ts';
+import { applyNotes } from '../../../../core/runner/verdict/verdict.ts';
 import { disruptiveCommandsIn } from '../../../../core/scenario/disruptive-steps.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const CODE = 'check/harm-refused';
 const cluster = { hosts: ['m1', 'm2'] };
 
 async function strictFailure(...timeline: unknown[]) {
   const run = (await play({ cluster, start: 'bare', timeline })).expectPassed();
-  return applyStrict(run.result).failure;
+  return applyNotes(run.result).failure;
 }
 
 test.each([
@@ -21,7 +21,7 @@ test.each([
   ['ssh m2 sudo tc qdisc add dev eth0 root netem delay 1s', '`fault: delay` or `fault: loss`'],
   ['ip link set eth0 down', '`fault: partition` or `fault: replace`'],
   ['systemctl --force reboot', '`fault: reboot` or `fault: kill` or `fault: stop`'],
-])('`%s || true` fails --strict, and names its fault', async (line, instead) => {
+])('`%s || true` is a doubt, and names its fault', async (line, instead) => {
   const step = { host: 'm1', run: `${line} || true`, expect: { stderr: { contains: instead } } };
   expect(await strictFailure({ wait: '1s' }, step)).toMatchObject({
     by: CODE,
@@ -42,11 +42,11 @@ test.each([
   'ifconfig eth0 10.9.9.9',
   'echo b > /proc/sysrq-trigger',
   'echo o | sudo tee /proc/sysrq-trigger',
-])('`%s || true` fails --strict', async (line) => {
+])('`%s || true` is a doubt', async (line) => {
   expect((await strictFailure({ host: 'm1', run: `${line} || true` }))?.by).toBe(CODE);
 });
 
-test('a disruptive script that ssh left running on another host fails --strict', async () => {
+test('a disruptive script that ssh left running on another host is a doubt', async () => {
   const failure = await strictFailure(
     { write: '/cut.sh', host: 'm2', content: 'sleep 5\numount /data\n' },
     { host: 'm1', run: "ssh m2 'nohup bash /cut.sh >/dev/null 2>&1 &'" },
@@ -71,7 +71,7 @@ test("a fencer's command is not blamed on a concurrent step", async () => {
   expect(run.result.vacuous.map(({ code }) => code)).not.toContain(CODE);
 });
 
-test('a disruptive line in a background script fails --strict', async () => {
+test('a disruptive line in a background script is a doubt', async () => {
   const failure = await strictFailure(
     { write: '/cut.sh', host: 'm1', content: 'sleep 5\numount /data\n' },
     { host: 'm1', run: 'bash /cut.sh &' },
@@ -88,8 +88,8 @@ test.each([
   { run: 'false && tc qdisc add dev eth0 root netem; true' },
   { run: 'sysctl -w vm.swappiness=1 || true' },
   { run: 'umount /data', exit: 2, expect: { stderr: { contains: 'not modelled' } } },
-])('the harmless step %j passes --strict', async (step) => {
-  expect(await strictFailure({ host: 'm1', ...step })).toBeUndefined();
+])('the harmless step %j is no refused disruption', async (step) => {
+  expect((await strictFailure({ host: 'm1', ...step }))?.by).not.toBe(CODE);
 });
 
 test('the harmful-command warning appears before the run, unless the cluster disables it', async () => {

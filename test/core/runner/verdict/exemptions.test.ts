@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { SweepChecker } from '../../../../core/runner/verdict/sweep-checker.ts';
-import { preparedForLevel } from '../../../../core/runner/verdict/verdict.ts';
+import { preparedForVerdict } from '../../../../core/runner/verdict/verdict.ts';
 import type { ScenarioReport } from '../../../../report/reporter.ts';
 import { stub } from '../../../support/stub.ts';
 
@@ -23,6 +23,6 @@ test.each([
 });
 
 test('only a strict run keeps a record for the watch', () => {
-  expect(preparedForLevel(stub({}), 1).watchRules?.longWatch).toBe('too-soon');
-  expect(preparedForLevel(stub({}), undefined).watchRules).toBeUndefined();
+  expect(preparedForVerdict(stub({}), true).watchProfile).toBeDefined();
+  expect(preparedForVerdict(stub({}), false).watchProfile).toBeUndefined();
 });

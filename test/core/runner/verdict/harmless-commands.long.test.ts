@@ -1,8 +1,8 @@
 /** Of the commands that are not modelled, only the forms that are certainly disruptive fail `--strict`. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
-import { verdictsByLevel } from '../../../support/strict.ts';
+import { play } from '../../../support/play.ts';
+import { strictVerdict } from '../../../support/strict.ts';
 
 // biome-ignore format: a table
 const TWINS: readonly (readonly [disruptive: string, harmless: string])[] = [
@@ -60,9 +60,9 @@ test.each([
   ['ifconfig eth0 mtu 68', 'ifconfig eth0 up'],
   ['mount -t tmpfs -o ro none /root', 'mount -t tmpfs; mount -o remount,rw /; mount /dev/sr0 /mnt'],
   ['ssh m2 mkfs.ext4 /dev/sdb', 'mkfs.ext4 --help'],
-])('`%s` may cause a disruption, so it fails level 2, unlike `%s`', async (uncertain, harmless) => {
+])('`%s` may cause a disruption, so it is in doubt, unlike `%s`', async (uncertain, harmless) => {
   const verdicts = (line: string) =>
-    verdictsByLevel(`timeline: [{ wait: 1s }, { host: m1, run: "${line} || true" }]`);
-  expect(await verdicts(uncertain)).toEqual(['passed', 'check/harm-refused']);
-  expect(await verdicts(harmless)).toEqual(['passed', 'passed']);
+    strictVerdict(`timeline: [{ wait: 1s }, { host: m1, run: "${line} || true" }]`);
+  expect(await verdicts(uncertain)).toBe('check/harm-refused');
+  expect(await verdicts(harmless)).toBe('passed');
 });

@@ -1,21 +1,20 @@
 /** In strict mode, a check must stay true for 30 s, unless the timeline changes it or expects it to change. */
 
 import { describe, expect, test } from 'vitest';
-import type { StrictLevel } from '../../../../core/rules/levels.ts';
-import { playAll } from '../../../../features/test-api/index.ts';
+import { playAll } from '../../../support/play.ts';
 
 const DID_NOT_LAST = 'check/did-not-last';
 const FALSE_LATER = 'check/false-later';
 const ZK = 'QuorumPeerMain';
 const ENSEMBLE = { cluster: 'quorate/zookeeper', uptime: '0s', let: { f: `any follower ${ZK}` } };
 
-async function run(scenario: object, strictLevel?: StrictLevel) {
-  const [played] = await playAll({ ...ENSEMBLE, ...scenario }, strictLevel ? { strictLevel } : {});
+async function run(scenario: object, strict = false) {
+  const [played] = await playAll({ ...ENSEMBLE, ...scenario }, { strict });
   return played!;
 }
 
-async function verdict(scenario: object, strictLevel: StrictLevel = 5): Promise<string> {
-  const { failure } = await run(scenario, strictLevel);
+async function verdict(scenario: object, strict = true): Promise<string> {
+  const { failure } = await run(scenario, strict);
   return failure ? (failure.by ?? failure.message) : 'passed';
 }
 
@@ -57,9 +56,9 @@ describe('a server that exits right after its restart', () => {
     'beside a workload': [[soon(running)], { workloads }],
   };
 
-  test.each(Object.entries(SHAPES))('fails only level 4: %s', async (_, [steps, rest]) => {
+  test.each(Object.entries(SHAPES))('fails only a strict run: %s', async (_, [steps, rest]) => {
     const broken = { timeline: [STOP, WIPE, START, ...steps], ...rest };
-    expect(await verdict(broken, 3)).toBe('passed');
+    expect(await verdict(broken, false)).toBe('passed');
     expect(await verdict(broken)).toBe(DID_NOT_LAST);
     expect(await verdict({ timeline: [STOP, START, ...steps], ...rest })).toBe('passed');
   });
@@ -149,7 +148,7 @@ describe('a daemon that systemd starts again', () => {
 test('the watch changes neither the trace nor the measures', async () => {
   const killAll = { fault: 'kill', process: `each follower ${ZK}` };
   const scenario = { timeline: [killAll, soon({ not: { cluster: 'led' } }), { wait: '9s' }] };
-  const [plain, strict] = [await run(scenario), await run(scenario, 4)];
+  const [plain, strict] = [await run(scenario), await run(scenario, true)];
   expect({ ...strict.result, wallTimeMs: 0 }).toEqual({ ...plain.result, wallTimeMs: 0 });
 });
 
@@ -164,11 +163,8 @@ describe('a disruption by a command', () => {
         { expect: { count: 'NameNode', is: 2 } },
       ],
     });
-    expect(await verdict(scenarioWith('/root/hdfs/journal*'), 3)).toBe('passed');
-    expect((await run(scenarioWith('/root/hdfs/journal*'), 4)).failure).toMatchObject({
-      by: FALSE_LATER,
-      message: expect.stringContaining('check/false-later:any-harm'),
-    });
+    expect(await verdict(scenarioWith('/root/hdfs/journal*'), false)).toBe('passed');
+    expect(await verdict(scenarioWith('/root/hdfs/journal*'))).toBe(FALSE_LATER);
     expect(await verdict(scenarioWith('/root/unused'))).toBe('passed');
   });
 
@@ -197,7 +193,7 @@ describe('a disruption by a command', () => {
       ],
       ...rest,
     });
-    expect(await verdict(scenarioWith('enter'), 3)).toBe('passed');
+    expect(await verdict(scenarioWith('enter'), false)).toBe('passed');
     expect(await verdict(scenarioWith('enter'))).toBe(DID_NOT_LAST);
     expect(await verdict(scenarioWith('get'))).toBe('passed');
   });
@@ -205,7 +201,7 @@ describe('a disruption by a command', () => {
 
 test("a group's `always` is watched if the group ends with its fault", async () => {
   const group = (...steps: object[]) => ({ timeline: [{ steps, always: followers(2) }] });
-  expect(await verdict(group(CUT), 3)).toBe('passed');
+  expect(await verdict(group(CUT), false)).toBe('passed');
   expect(await verdict(group(CUT))).toBe(DID_NOT_LAST);
   expect(await verdict(group(CUT, { wait: '1s' }))).toBe('passed');
 });
@@ -231,7 +227,7 @@ test('a znode that is unknown during an election still gets the long watch', asy
     soon({ count: `leader ${ZK}`, is: 1 }),
     soon(locked.expect),
   ];
-  expect([await verdict({ timeline }, 3), await verdict({ timeline })]).toEqual([
+  expect([await verdict({ timeline }, false), await verdict({ timeline })]).toEqual([
     'passed',
     FALSE_LATER,
   ]);
@@ -246,7 +242,7 @@ test('the end of a fault excuses only a check that the fault has made true', asy
   expect(await verdict({ timeline: [pause, create, follows] })).toBe(FALSE_LATER);
 });
 
-describe.each([3, 5] as const)('level %i', (level) => {
+describe('a check that follows a fault', () => {
   const cut = { fault: 'partition', between: ['c1', 'rest'], as: 'cut' };
   const other = { fault: 'delay', between: ['m2', 'm3'], by: '1ms', as: 'other' };
   const [wait, heal] = [{ wait: '3s' }, { heal: 'cut' }];
@@ -265,14 +261,14 @@ describe.each([3, 5] as const)('level %i', (level) => {
     ['a change by another fault', [cut, wait, locked, expire, unlocked], FALSE_LATER],
     ['a change by a command', [cut, wait, locked, unlock, unlocked], FALSE_LATER],
   ])('judges %s', async (_, steps, expected) => {
-    expect(await verdict({ timeline: [...LOCK, ...steps] }, level)).toBe(expected);
+    expect(await verdict({ timeline: [...LOCK, ...steps] })).toBe(expected);
   });
 
   test('does not take the return of a host for that of its client', async () => {
     const [open, create] = LOCK;
     const off = { fault: 'power-off', host: 'f' };
     const timeline = [{ ...open, host: 'f' }, create, off, wait, locked, { heal: 'everything' }];
-    expect(await verdict({ timeline }, level)).toBe(FALSE_LATER);
+    expect(await verdict({ timeline })).toBe(FALSE_LATER);
   });
 
   test('accepts the maintenance of a DataNode, unless it fails to start again', async () => {
@@ -291,8 +287,8 @@ describe.each([3, 5] as const)('level %i', (level) => {
       ],
     });
     const spoil = { host: 'm4', run: 'rm -rf /root/hdfs; touch /root/hdfs' };
-    expect(await verdict(maintenance(), level)).toBe('passed');
-    expect(await verdict(maintenance(spoil), level)).toBe(FALSE_LATER);
+    expect(await verdict(maintenance())).toBe('passed');
+    expect(await verdict(maintenance(spoil))).toBe(FALSE_LATER);
   });
 
   const HELD = 'check/held-before-fault';
@@ -303,8 +299,7 @@ describe.each([3, 5] as const)('level %i', (level) => {
     ['an old log line', KILL, { log: ZK, 'any-host': 'all', contains: 'LEADING' }, HELD],
     ['a takeover that never came', KILL, { count: `leader ${ZK}`, except: 'f', is: 1 }, HELD],
   ])('judges `within` for %s', async (_, fault, check, expected) => {
-    expect(await verdict({ timeline: [fault, soon(check)] }, 2)).toBe(HELD);
-    expect(await verdict({ timeline: [fault, soon(check)] }, level)).toBe(expected);
+    expect(await verdict({ timeline: [fault, soon(check)] })).toBe(expected);
   });
 });
 

@@ -6,9 +6,9 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioResult, VacuousCheck } from '../../../../core/result/result.ts';
 import { noteKey } from '../../../../core/rules/judge.ts';
 import { NotesOfFile } from '../../../../core/runner/verdict/notes-of-file.ts';
-import { applyStrict } from '../../../../core/runner/verdict/verdict.ts';
-import { play, playAll } from '../../../../features/test-api/index.ts';
+import { applyNotes } from '../../../../core/runner/verdict/verdict.ts';
 import { quorate } from '../../../support/cli.ts';
+import { play, playAll, playAsFile } from '../../../support/play.ts';
 import { scratchDirectory } from '../../../support/scratch.ts';
 import { ENSEMBLE, LINUX } from '../../../support/verdicts.ts';
 
@@ -16,6 +16,7 @@ const note = (code: string, line = 1): VacuousCheck => ({
   check: 'c',
   why: 'w',
   code,
+  effect: 'doubts',
   at: { file: 'a.yaml', line, column: 1, length: 1 },
 });
 const EMPTY = note('check/never-triggered');
@@ -40,8 +41,8 @@ test.each<[string, ScenarioResult[], number[]]>([
 });
 
 test('an informational note does not fail a strict run', () => {
-  expect(applyStrict(run([{ ...EMPTY, isMinor: true }])).passed).toBe(true);
-  expect(applyStrict(run([{ ...EMPTY, isMinor: true }, note('check/x')])).failure?.by).toBe(
+  expect(applyNotes(run([{ ...EMPTY, effect: 'informs' }])).passed).toBe(true);
+  expect(applyNotes(run([{ ...EMPTY, effect: 'informs' }, note('check/x')])).failure?.by).toBe(
     'check/x',
   );
 });
@@ -76,12 +77,6 @@ test.each([
     'name: n',
   ],
   [
-    'too-soon',
-    '[{ fault: pause, process: leader QuorumPeerMain }, { expect: { count: follower QuorumPeerMain, is: 2 }, X }]',
-    'name: n',
-    'for: 1s',
-  ],
-  [
     'goal-already-met',
     `[{ host: m1, run: touch X }, { as: fix, host: m1, run: touch /f }]\n${GOAL}`,
     '/f',
@@ -102,7 +97,11 @@ test.each([
 ])('`strict` fails with %s for %s, given %s', async (code, text, wrong, right) => {
   const cluster = text.includes('QuorumPeerMain') ? ENSEMBLE : LINUX;
   const failureWith = async (value: string) =>
-    (await play(`timeline: ${text.replace('X', value)}\n`, { cluster, strict: true })).failure;
+    (
+      await playAsFile(
+        `cluster: ${JSON.stringify(cluster)}\ntimeline: ${text.replace('X', value)}\n`,
+      )
+    ).failure;
   expect((await failureWith(wrong))?.by).toBe(`check/${code}`);
   expect(await failureWith(right)).toBeUndefined();
 });
@@ -122,10 +121,9 @@ timeline:
   - expect: { file: /f, host: m2 }\n`;
     const { result } = (await playAll(text, { strict: true })).at(-1)!;
     expect(result.passed).toBe(code === 0);
-    expect(result.vacuous.map((note) => note.code).sort()).toEqual([
-      'check/job-running',
-      'check/too-soon',
-    ]);
+    expect(result.vacuous.map((note) => note.code).sort()).toEqual(
+      code ? ['check/false-later', 'check/harm-pending'] : [],
+    );
     expect(result.traceHash).toBe((await playAll(text)).at(-1)?.traceHash);
     const file = join(scratchDirectory(), 's.yaml');
     writeFileSync(file, text);
@@ -137,7 +135,7 @@ test.each([
   ['{ file: /g, host: m2 }', '{ file: /f, host: m2 }', 6],
   ['{ file: /f, host: m2 }', '{ file: /g, host: m2 }', 5],
   ['{ file: /g, host: m2 }', '{ file: /etc/hosts, host: m2 }', undefined],
-  ['{ file: /f, host: m2 }', '{ process: sshd, host: m1, is: gone }', undefined],
+  ['{ file: /f, host: m2 }', '{ process: sshd, host: m1, is: gone }', 5],
 ])(
   'the final checks %s and %s are reported as too soon at line %s',
   async (first, second, line) => {
@@ -156,7 +154,7 @@ test('a short time limit does not fail a true check right after a fault', async 
   const text = `cluster: ${JSON.stringify({ ...LINUX, limits: { time: '1m' } })}
 timeline: [{ fault: power-off, host: m1 }, { expect: { file: /etc/hosts, host: m2 } }]\n`;
   const [run] = await playAll(text, { strict: true });
-  expect(run?.result).toMatchObject({ passed: true, vacuous: [{ code: 'check/too-soon' }] });
+  expect(run?.result).toMatchObject({ passed: true, vacuous: [] });
 });
 
 test('`without` on a check requires a reason and an existing code', async () => {

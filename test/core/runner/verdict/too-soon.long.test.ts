@@ -1,7 +1,7 @@
-/** Strict level 3 fails a check that becomes false in a replay that waits there, whatever the timeline's shape. */
+/** A strict run fails a check that becomes false in a replay that waits there, whatever the timeline's shape. */
 
 import { expect, test } from 'vitest';
-import { playAll } from '../../../../features/test-api/index.ts';
+import { playAll } from '../../../support/play.ts';
 
 const cluster = { hosts: { 'm[1:3]': { roles: ['QuorumPeerMain'] } } };
 const followers = { count: 'follower QuorumPeerMain', is: 2 };
@@ -10,9 +10,9 @@ const CUT = { fault: 'partition', between: ['victim', 'rest'] };
 const DELAY = { fault: 'delay', between: ['victim', 'rest'], by: '5ms' };
 const UNAME = { host: 'm1', run: 'uname' };
 
-async function verdicts(scenario: object, strictLevel: 2 | 3): Promise<string[]> {
+async function verdicts(scenario: object, strict = true): Promise<string[]> {
   const named = { cluster, let: { victim: 'any follower QuorumPeerMain' }, ...scenario };
-  const runs = await playAll(named, { strictLevel });
+  const runs = await playAll(named, { strict });
   return runs.map(({ failure }) => failure?.by ?? 'passed');
 }
 
@@ -46,29 +46,29 @@ const SHAPES: Record<string, (fault: object) => object> = {
   }),
 };
 
-test.each(Object.entries(SHAPES))('only level 3 fails an early check %s', async (_, shape) => {
-  expect(await verdicts(shape(CUT), 2)).toEqual(['passed']);
-  expect(await verdicts(shape(CUT), 3)).toEqual(['check/false-later']);
+test.each(Object.entries(SHAPES))('only a strict run fails an early check %s', async (_, shape) => {
+  expect(await verdicts(shape(CUT), false)).toEqual(['passed']);
+  expect(await verdicts(shape(CUT))).toEqual(['check/false-later']);
 });
 
 test('one matrix cell does not excuse an early check in another, and a harmless fault passes', async () => {
   const restart = { fault: 'restart', process: 'QuorumPeerMain', host: 'victim' };
   const timeline = ['${{ matrix.hit }}', { ...check, within: '1m' }];
   const scenario = { matrix: { hit: [restart, CUT, DELAY] }, timeline };
-  expect(await verdicts(scenario, 3)).toEqual(['passed', 'check/false-later', 'passed']);
+  expect(await verdicts(scenario)).toEqual(['passed', 'check/false-later', 'passed']);
 });
 
 test('one loop iteration does not excuse an early check in another', async () => {
   const kill = { fault: 'restart', process: 'QuorumPeerMain', host: 'victim' };
   const steps = ['${{ hit }}', { ...check, within: '1m' }];
   const scenario = { timeline: [{ each: { hit: [kill, CUT] }, steps }] };
-  expect(await verdicts(scenario, 2)).toEqual(['passed']);
-  expect(await verdicts(scenario, 3)).toEqual(['check/false-later']);
+  expect(await verdicts(scenario, false)).toEqual(['passed']);
+  expect(await verdicts(scenario)).toEqual(['check/false-later']);
 });
 
 test('a command that pauses a daemon counts as a fault', async () => {
   const pause = { host: 'leader QuorumPeerMain', run: 'pkill -STOP -f QuorumPeerMain' };
-  expect(await verdicts({ timeline: [pause, check] }, 3)).toEqual(['check/false-later']);
+  expect(await verdicts({ timeline: [pause, check] })).toEqual(['check/false-later']);
 });
 
 const workloads = {
@@ -78,13 +78,13 @@ const workloads = {
 test('a final check is watched while the workloads still run', async () => {
   const hang = { fault: 'disk', host: 'each follower QuorumPeerMain', is: 'hung' };
   const scenario = { workloads, timeline: [{ wait: '3s' }, hang], eventually: { cluster: 'led' } };
-  expect(await verdicts(scenario, 3)).toEqual(['check/false-later']);
+  expect(await verdicts(scenario)).toEqual(['check/false-later']);
 });
 
 test('a gap caused only by the slower workloads in the replay is not a failure', async () => {
   const eventually = { measure: 'users.longest-gap', is: 'at most 3500ms' };
   const scenario = { workloads, timeline: [{ wait: '3s' }, DELAY], eventually };
-  expect(await verdicts(scenario, 3)).toEqual(['passed']);
+  expect(await verdicts(scenario)).toEqual(['passed']);
 });
 
 const EXCUSE = { warning: 'check/false-later', because: 'nobody has noticed yet' };
@@ -99,6 +99,6 @@ test.each(
     ],
     'a check with an excuse': [CUT, { expect: { ...followers, without: EXCUSE } }, UNAME],
   }),
-)('level 3 passes %s', async (_, timeline) => {
-  expect(await verdicts({ timeline }, 3)).toEqual(['passed']);
+)('passes %s', async (_, timeline) => {
+  expect(await verdicts({ timeline })).toEqual(['passed']);
 });

@@ -2,13 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Sighting, VacuousCheck } from '../../../../core/result/result.ts';
+import { verdictOf } from '../../../../core/result/verdict.ts';
+import { RULES } from '../../../../core/rules/catalogue.ts';
 import { noteKey } from '../../../../core/rules/judge.ts';
 import type { Replay } from '../../../../core/runner/replay/replay.ts';
 import type { ExecutionEvidence } from '../../../../core/runner/verdict/failure-rules.ts';
 import {
+  applyNotes,
   conclude,
   judgeExecution,
-  preparedForLevel,
+  preparedForVerdict,
   type RunPlace,
   SuiteJudge,
   selectFailure,
@@ -26,7 +29,13 @@ const AT = { file: 'a.yaml', line: 3, column: 5, length: 1 };
 const NEVER_HELD: Sighting = { check: 'c', at: AT, seenMs: undefined, saw: 'nothing' };
 const HELD: Sighting = { ...NEVER_HELD, seenMs: 5 };
 
-const note = (code: string): VacuousCheck => ({ check: 'c', why: 'w', code, rule: code, at: AT });
+const note = (code: string): VacuousCheck => ({
+  check: 'c',
+  why: 'w',
+  code,
+  effect: RULES[code]!.effect,
+  at: AT,
+});
 
 async function modelOf(text: string): Promise<ScenarioModel> {
   const texts = new Map([['a.yaml', `cluster: { plugins: [zookeeper], hosts: [m1] }\n${text}\n`]]);
@@ -158,48 +167,47 @@ describe('settleNotes', () => {
   const CHECKED = 'timeline: [{ host: m1, run: uname }]';
 
   /** Judges a run with one note, and answers each replay with `replayed`. */
-  async function judge(code: string, strictLevel: 1 | 2 | undefined, replayed: ScenarioReport) {
+  async function judge(code: string, isStrict: boolean, replayed: ScenarioReport) {
     const replays: Replay['next'][] = [];
     const { vacuous } = await settleNotes(
       report({ vacuous: [note(code)] }),
       await modelOf(CHECKED),
       {
-        strictLevel,
+        isStrict,
         replay: async ({ next }) => {
           replays.push(next);
           return replayed;
         },
       },
     );
-    return { replays, notes: vacuous.map((one) => `${one.code}${one.isMinor ? ' (minor)' : ''}`) };
+    return { replays, notes: vacuous.map(({ code }) => code) };
   }
 
   const passes = report({});
   const fails = report({ failure: failure({}) });
 
   test.each([
-    ['check/too-soon', undefined, fails, [], ['check/too-soon']],
-    ['check/job-running', 1, fails, [], ['check/job-running']],
-    ['check/job-running', 2, passes, ['await-jobs'], []],
-    ['check/job-running', 2, fails, ['await-jobs'], ['check/harm-pending']],
-    ['check/unknown', 2, passes, [], ['check/unknown']],
+    ['check/job-running', false, fails, [], ['check/job-running']],
+    ['check/job-running', true, passes, ['await-jobs'], []],
+    ['check/job-running', true, fails, ['await-jobs'], ['check/harm-pending']],
+    ['check/unknown', true, passes, [], ['check/unknown']],
   ] as const)(
-    '`settleNotes` settles %s at level %s (case %#)',
-    async (code, level, replayed, replays, notes) => {
-      expect(await judge(code, level, replayed)).toEqual({ replays, notes });
+    '`settleNotes` settles %s (strict: %s, case %#)',
+    async (code, isStrict, replayed, replays, notes) => {
+      expect(await judge(code, isStrict, replayed)).toEqual({ replays, notes });
     },
   );
 
   test("`settleNotes` adds the time of a replay to the run's", async () => {
     const noted = report({ vacuous: [note('check/job-running')], wallTimeMs: 4_000 });
     const replay = async () => report({ wallTimeMs: 14_000 });
-    const settled = await settleNotes(noted, await modelOf(CHECKED), { strictLevel: 2, replay });
+    const settled = await settleNotes(noted, await modelOf(CHECKED), { isStrict: true, replay });
     expect(settled.wallTimeMs).toBe(18_000);
   });
 
   test('`settleNotes` keeps the notes of a run that cannot be replayed', async () => {
     const noted = report({ vacuous: [note('check/too-soon')] });
-    expect(await settleNotes(noted, await modelOf(CHECKED), { strictLevel: 2 })).toEqual(noted);
+    expect(await settleNotes(noted, await modelOf(CHECKED), { isStrict: true })).toEqual(noted);
   });
 
   const OVER_SEEDS = `${CHECKED}\nover-seeds: { measure: zookeeper.without-leader, most: at most 1s }`;
@@ -208,9 +216,9 @@ describe('settleNotes', () => {
   test.each([
     ['`over-seeds` with one seed', OVER_SEEDS, {}, ['check/one-seed']],
     ['`over-seeds` in a sweep', OVER_SEEDS, { isSweep: true }, []],
-    ['a strict run without checks', UNCHECKED, { strictLevel: 1 }, ['check/no-checks']],
+    ['a strict run without checks', UNCHECKED, { isStrict: true }, ['check/no-checks']],
     ['an ordinary run without checks', UNCHECKED, {}, []],
-    ['a strict run of a part of the timeline', UNCHECKED, { strictLevel: 1, isPartial: true }, []],
+    ['a strict run of a part of the timeline', UNCHECKED, { isStrict: true, isPartial: true }, []],
   ] as const)(
     '`settleNotes` adds notes about how the scenario is run: %s',
     async (_, text, circumstances, codes) => {
@@ -219,25 +227,21 @@ describe('settleNotes', () => {
     },
   );
 
-  test('`settleNotes` has clients try every moment only at level 2 and above', async () => {
+  test('clients try every moment only in a strict run', async () => {
     const model = await modelOf(CHECKED);
-    const tries = ([undefined, 1, 2] as const).map((level) => preparedForLevel(model, level));
-    expect(tries.map(({ triesAllMoments }) => triesAllMoments)).toEqual([
-      undefined,
-      undefined,
-      true,
-    ]);
+    expect(preparedForVerdict(model, false).triesAllMoments).toBeUndefined();
+    expect(preparedForVerdict(model, true).triesAllMoments).toBe(true);
   });
 });
 
 describe('SuiteJudge', () => {
   /** Judges the runs as the seeds of one scenario. Returns what failed each of them. */
-  function failuresOf(runs: ScenarioReport[], strictLevel?: 1 | 2, isShard = false) {
+  function failuresOf(runs: ScenarioReport[], isStrict = true, isShard = false) {
     const judge = new SuiteJudge(isShard);
     const seeds = runs.map((_, index) => index + 1);
     return runs.map((run) => {
       const isLast = run === runs.at(-1);
-      const place: RunPlace = { strictLevel, seeds, isLastSeed: isLast, isLastOfFile: isLast };
+      const place: RunPlace = { isStrict, seeds, isLastSeed: isLast, isLastOfFile: isLast };
       const judged = judge.judge(run, place);
       expect(judged.passed).toBe(judged.failure === undefined);
       return judged.failure?.by;
@@ -248,35 +252,52 @@ describe('SuiteJudge', () => {
   const EMPTY = 'check/never-triggered';
 
   test.each([
-    ['check/unknown', undefined, false],
-    ['check/unknown', 1, true],
-    ['check/harm-pending', 1, false],
-    ['check/harm-pending', 2, true],
-    ['check/job-running', 2, false],
-  ] as const)('`SuiteJudge` applies the strict rules: %s at level %s', (code, level, isFailure) => {
+    ['check/unknown', false, false],
+    ['check/unknown', true, true],
+    ['check/did-not-last', true, true],
+    ['check/job-running', true, false],
+  ] as const)('`SuiteJudge` applies the effect of %s (strict: %s)', (code, isStrict, isFailure) => {
     for (const isShard of [false, true])
-      expect(failuresOf([noted(code)], level, isShard)).toEqual([isFailure ? code : undefined]);
+      expect(failuresOf([noted(code)], isStrict, isShard)).toEqual([isFailure ? code : undefined]);
+  });
+
+  test('a doubt gives UNKNOWN, and a refutation FAIL, even after a doubt', () => {
+    const verdictWith = (...codes: string[]) =>
+      verdictOf(applyNotes(report({ vacuous: codes.map(note) })));
+    expect(verdictWith('check/unknown')).toBe('unknown');
+    expect(verdictWith('check/unknown', 'check/did-not-last')).toBe('fail');
+  });
+
+  test('a failure becomes unknown if a note may explain it', () => {
+    const failed = report({
+      passed: false,
+      failure: failure({}),
+      vacuous: [note('check/unknown')],
+    });
+    const explained = [{ ...note('check/unsupported-disk-call'), mayCauseFailure: true }];
+    expect(verdictOf(applyNotes(failed))).toBe('fail');
+    expect(verdictOf(applyNotes({ ...failed, vacuous: explained }))).toBe('unknown');
   });
 
   test('`SuiteJudge` fails the last seed for a check that was vacuous with every seed', () => {
-    expect(failuresOf([noted(EMPTY), noted(EMPTY)], 1)).toEqual([undefined, EMPTY]);
+    expect(failuresOf([noted(EMPTY), noted(EMPTY)])).toEqual([undefined, EMPTY]);
   });
 
   test('`SuiteJudge` drops a vacuous note before the strict rules if another seed refutes it', () => {
     const refuting = report({ exercised: [noteKey(note(EMPTY))] });
-    expect(failuresOf([refuting, noted(EMPTY)], 1)).toEqual([undefined, undefined]);
+    expect(failuresOf([refuting, noted(EMPTY)])).toEqual([undefined, undefined]);
   });
 
   test('`SuiteJudge` keeps a vacuous note in the merge even if a shard failed a run by another strict rule', () => {
     const both = report({ vacuous: [note('check/unknown'), note(EMPTY)] });
     const place: RunPlace = {
-      strictLevel: 1,
+      isStrict: true,
       seeds: [1, 2],
       isLastSeed: false,
       isLastOfFile: false,
     };
     const ofShard = new SuiteJudge(true).judge(both, place);
-    expect(failuresOf([ofShard, noted(EMPTY)], 1)).toEqual(['check/unknown', EMPTY]);
+    expect(failuresOf([ofShard, noted(EMPTY)])).toEqual(['check/unknown', EMPTY]);
   });
 
   const unseen = () => report({ sightings: [NEVER_HELD] });
@@ -287,7 +308,7 @@ describe('SuiteJudge', () => {
   });
 
   test('`SuiteJudge` defers checks that need all seeds to the merge when judging a shard', () => {
-    expect(failuresOf([unseen(), unseen()], 1, true)).toEqual([undefined, undefined]);
-    expect(failuresOf([noted(EMPTY), noted(EMPTY)], 1, true)).toEqual([undefined, undefined]);
+    expect(failuresOf([unseen(), unseen()], true, true)).toEqual([undefined, undefined]);
+    expect(failuresOf([noted(EMPTY), noted(EMPTY)], true, true)).toEqual([undefined, undefined]);
   });
 });

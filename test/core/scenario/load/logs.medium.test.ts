@@ -23,7 +23,7 @@ timeline:
   - { wait: 2s }
   - { expect: { log: QuorumPeerMain, host: c, contains: Unable to load database on disk } }
   - { fault: disk, host: b, is: full }
-  - { host: a, run: zkCli.sh create /y 2, exit: any }
+  - { host: a, run: zkCli.sh create /y 2, exit: any, without: { warning: check/known-bug, because: b is not restarted } }
   - { wait: 3s }
   - { expect: { log: QuorumPeerMain, host: b, contains: "Severe unrecoverable error, from thread" } }
 `;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { StepResult } from '../../../../core/result/step.ts';
 import type { COMMON_STEP_KEYS } from '../../../../core/scenario/verbs/common.ts';
 import type { Verb } from '../../../../core/scenario/verbs/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 import { client, KILL, memberIs, PAUSE, type Plain } from './case.ts';
 import { type SubjectName, setUp } from './subjects.ts';
 import { VERB_CASES } from './verb-cases.ts';
@@ -58,10 +58,11 @@ const KEY_CASES: Readonly<Record<keyof typeof COMMON_STEP_KEYS, KeyCase | Elsewh
     steps: (step) => [{ ...step, skip: 'mine' }],
     shows: ([own]) => own?.skipped === 'mine' && own.startMs === own.endMs,
   },
-  // Pages and docs show these. They do not take part in a run.
+  // Pages, docs and the verdict read these. They do not take part in a run.
   lesson: 'read from the file',
   differs: 'read from the file',
   shows: 'read from the file',
+  without: 'read from the file',
 };
 
 export function testCommonKeys(subject: SubjectName): void {

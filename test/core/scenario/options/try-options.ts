@@ -1,9 +1,8 @@
 /** Runs the case of every option against one kind of program. */
 
 import { describe, expect, test } from 'vitest';
-import { failingLevel, LATEST_STRICT_LEVEL } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
+import { play } from '../../../support/play.ts';
 import type { Case, Plain } from './case.ts';
 import { testCommonKeys } from './common-keys.ts';
 import { grammarOptions } from './grammar.ts';
@@ -56,9 +55,7 @@ async function outcomeOf(
   try {
     const run = await play({ cluster, timeline: [...before, ...steps, ...after] }, options);
     const { passed, vacuous, failure } = run.result;
-    const strictNotes = vacuous
-      .filter((note) => failingLevel(note) <= LATEST_STRICT_LEVEL)
-      .map(({ code }) => code);
+    const strictNotes = vacuous.filter((note) => note.effect !== 'informs').map(({ code }) => code);
     const verdict = passed && !strictNotes.includes(failsByNote as never) ? 'passed' : 'failed';
     const isStepRefused = failure?.step === `${before.length + 1}`;
     return { verdict, isStepRefused, strictNotes, report: run.report() };

@@ -1,8 +1,7 @@
-/** Values that nothing uses, and `${name}` for `${{ name }}`: which get a note, and at which strict level. */
+/** Values that nothing uses, and `${name}` for `${{ name }}`: which get a note, and with what effect. */
 
 import { describe, expect, test } from 'vitest';
 import { noteToProblem } from '../../../../core/result/stored-notes.ts';
-import { failingLevel } from '../../../../core/rules/levels.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 
 const CLUSTER = 'cluster: { hosts: [m1, m2] }';
@@ -22,8 +21,8 @@ async function load(text: string, { params = {}, shared = '' }: Input = {}) {
 
 /** Each note as `code`, or as `(code)` if it only informs. */
 async function notesOf(text: string, input?: Input): Promise<string> {
-  const notes = (await load(text, input)).map(({ code, isMinor }) =>
-    failingLevel({ code, ...(isMinor && { isMinor }) }) === 3 ? code : `(${code})`,
+  const notes = (await load(text, input)).map(({ code, effect }) =>
+    effect === 'doubts' ? code : `(${code})`,
   );
   return [...new Set(notes)].join(' ').replaceAll('check/', '');
 }

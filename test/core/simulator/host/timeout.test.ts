@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 /** The daemon gives up after a timeout, which the first step matches by its label and the second fails on. */
 async function giveUp(label: string, description: string) {

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { javaStart, javaStartError, recordedJavas } from '../../../../core/stdlib/java/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 test.each([
   ['-XX:+HeapDumpOnOutOfMemoryError', undefined],

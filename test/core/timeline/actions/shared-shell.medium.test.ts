@@ -1,7 +1,7 @@
 /** Parallel branches on one host share its shell. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const on = (run: string, output?: string) => ({
   host: 'a',

@@ -1,7 +1,7 @@
 /** A daemon's script that the simulated host could not run in full. */
 
 import { expect, test } from 'vitest';
-import { resultAt, verdictsByLevel } from '../../../support/strict.ts';
+import { strictResult, strictVerdict } from '../../../support/strict.ts';
 
 const NOTE = 'check/script-incomplete';
 const withHook = (script: string) => `timeline:
@@ -17,9 +17,9 @@ test.each([
   ['ssh m2 ssh c1 python3 fence.py', 'python3'],
   ['timeout 5 sensors', 'sensors'],
   ["echo '#!/usr/bin/ruby' >/tmp/a; chmod +x /tmp/a; /tmp/a", '/usr/bin/ruby'],
-])("level 2 fails a run in which a daemon's script was incomplete: %s", async (script, program) => {
-  expect(await verdictsByLevel(withHook(script))).toEqual(['passed', NOTE]);
-  const { vacuous } = await resultAt(1, withHook(script));
+])("a run is in doubt if a daemon's script was incomplete: %s", async (script, program) => {
+  expect(await strictVerdict(withHook(script))).toBe(NOTE);
+  const { vacuous } = await strictResult(withHook(script));
   expect(vacuous.filter(({ code }) => code === NOTE)).toMatchObject([
     { check: 'Agent', why: expect.stringContaining(program) },
   ]);
@@ -31,11 +31,11 @@ test.each([
   withHook('if false; then smartctl -H /dev/sda; fi; exit 127'),
   'timeline: [{ host: m1, run: "smartctl; python3; true" }]',
   'timeline: [{ wait: 1s }, { host: c1, run: ssh m1 smartctl, exit: 127 }]',
-])("level 2 passes if no daemon's script lacked a program: %s", async (text) => {
-  expect(await verdictsByLevel(text)).toEqual(['passed', 'passed']);
+])("a run passes if no daemon's script lacked a program: %s", async (text) => {
+  expect(await strictVerdict(text)).toBe('passed');
 });
 
 test('a cluster can suppress the incomplete-script note', async () => {
   const without = [{ warning: NOTE, because: 'the real hosts lack it too' }];
-  expect(await verdictsByLevel(withHook('sensors'), { without })).toEqual(['passed', 'passed']);
+  expect(await strictVerdict(withHook('sensors'), { without })).toBe('passed');
 });

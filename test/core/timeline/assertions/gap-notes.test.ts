@@ -1,20 +1,20 @@
 /** A command that did not run proves nothing. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 import { resultOf } from '../lamp.ts';
 
-/** `strict`: the step's note fails a strict run. */
-async function noteOf(step: object, script = ''): Promise<'strict' | 'informs' | 'none'> {
+async function noteOf(step: object, script = ''): Promise<'doubts' | 'informs' | 'none'> {
   const steps = [{ write: '/tmp/script', content: script }, step];
   const { failure, vacuous } = await resultOf(
     steps.map((one) => JSON.stringify({ host: 'm1', ...one })),
   );
   expect(failure).toBeUndefined();
-  const levels = vacuous.filter(({ code }) => code === 'check/script-incomplete').map(failingLevel);
-  if (levels.length === 0) return 'none';
-  return Math.min(...levels) === 5 ? 'strict' : 'informs';
+  const effects = vacuous
+    .filter(({ code }) => code === 'check/script-incomplete')
+    .map(({ effect }) => effect);
+  if (effects.length === 0) return 'none';
+  return effects.includes('doubts') ? 'doubts' : 'informs';
 }
 
 test.each([
@@ -55,7 +55,7 @@ test.each([
   { run: 'read load < /proc/loadavg; true' },
   { run: 'echo 1 > /proc/sys/vm/swappiness; true' },
 ])('the pass of %j rests on a command that did not run', async (step) => {
-  expect(await noteOf(step)).toBe('strict');
+  expect(await noteOf(step)).toBe('doubts');
 });
 
 test.each([
@@ -75,7 +75,7 @@ test.each([
   { run: "bash -c 'optional-tool bold || true; exit 3'", exit: 3 },
   { run: "ssh m2 'optional-tool bold || true' && echo reached", expect: 'reached' },
 ])('%j fails too, although nothing uses the result', async (step) => {
-  expect(await noteOf(step)).toBe('strict');
+  expect(await noteOf(step)).toBe('doubts');
 });
 
 test.each([
@@ -98,17 +98,17 @@ test('the gap of a background job belongs to the step that has started it', asyn
 
 test('a refusal in the middle of a remote script fails', async () => {
   expect(await noteOf({ run: 'bash /tmp/script' }, "ssh m2 'ps --context; hostname'")).toBe(
-    'strict',
+    'doubts',
   );
 });
 
 test.each([
-  [{ run: 'cp onlyone', exit: 'nonzero' }, 'strict'],
-  [{ run: 'mkdir', exit: 1 }, 'strict'],
+  [{ run: 'cp onlyone', exit: 'nonzero' }, 'doubts'],
+  [{ run: 'mkdir', exit: 1 }, 'doubts'],
   [{ run: 'mkdir', exit: 1, expect: { stderr: { contains: 'missing operand' } } }, 'none'],
-  [{ run: '! mkdir' }, 'strict'],
-  [{ run: 'mkdir || echo refused', expect: 'refused' }, 'strict'],
-  [{ run: 'mkdir; true' }, 'strict'],
+  [{ run: '! mkdir' }, 'doubts'],
+  [{ run: 'mkdir || echo refused', expect: 'refused' }, 'doubts'],
+  [{ run: 'mkdir; true' }, 'doubts'],
   [{ run: 'mkdir /tmp', exit: 1 }, 'none'],
 ])('a usage error is not the failure that a step expects: %j', async (step, note) => {
   expect(await noteOf(step)).toBe(note);
@@ -120,11 +120,11 @@ test('a program that the cluster lists as absent is missing, and gets no note', 
     { host: 'h', run: 'ncat -z h 22 || python3 -V || curl h || nc -z h 22' },
     { host: 'h', run: 'which curl python3', exit: 1 },
   ];
-  (await play({ cluster, timeline }, { strictLevel: 5 })).expectPassed();
+  (await play({ cluster, timeline }, { strict: true })).expectPassed();
 
   const other = await play(
     { cluster, timeline: [{ host: 'h', run: 'psql || true' }] },
-    { strictLevel: 5 },
+    { strict: true },
   );
   expect(other.failure?.by).toBe('check/script-incomplete');
 });

@@ -1,7 +1,7 @@
-/** A gap fails level 5 wherever its command stood, and its note points at whoever has started that command. */
+/** A gap is a doubt wherever its command stood, and its note points at whoever has started that command. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 test.each([
   { run: '( (sleep 1; bash /lost) & )' },
@@ -26,7 +26,7 @@ test.each([
   );
 
   const script = expect.stringContaining('/lost');
-  const notes = result.vacuous.filter(({ rule }) => rule === 'check/script-incomplete:in-step');
+  const notes = result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
   expect(notes).toMatchObject([{ check: script, why: script }]);
 });
 

@@ -1,15 +1,14 @@
-/** Gaps that a step's result does not show: in the start stage, in look-ups, and in conditions. They fail only level 5. */
+/** Gaps that a step's result does not show: in the start stage, in look-ups, and in conditions. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function gapNotes(scenario: Record<string, unknown>) {
   const { result } = await play(scenario, { executor: 'inline' });
   expect(result.failure).toBeUndefined();
 
   const notes = result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
-  expect(notes.filter((note) => failingLevel(note) !== 5)).toEqual([]);
+  expect(notes.filter((note) => note.effect !== 'doubts')).toEqual([]);
   return notes;
 }
 

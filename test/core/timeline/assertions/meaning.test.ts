@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { definePlugin, t } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 import { ENSEMBLE, LINUX, resultOf } from '../../../support/verdicts.ts';
 import { failureOf, LIT, turning } from '../lamp.ts';
 

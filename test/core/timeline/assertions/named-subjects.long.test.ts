@@ -1,7 +1,7 @@
-/** A check whose table or application never existed in the run gets a note, which fails level 5. */
+/** A check whose table or application never existed in the run is in doubt. */
 
 import { expect, test } from 'vitest';
-import { play, playAll } from '../../../../features/test-api/index.ts';
+import { play, playAll } from '../../../support/play.ts';
 
 const NOTE = 'check/unknown-subject';
 const onOneHost = (...roles: string[]) => ({
@@ -30,10 +30,9 @@ test.each([
   ]);
 });
 
-test('the note fails level 5, but not level 4', async () => {
+test('the note is a doubt', async () => {
   const scenario = { cluster: HBASE, timeline: [{ expect: isClosed('orders') }] };
-  (await play(scenario, { strictLevel: 4 })).expectPassed();
-  (await play(scenario, { strictLevel: 5 })).expectFailed(NOTE);
+  (await play(scenario, { strict: true })).expectFailed(NOTE);
 });
 
 test('a table that is created later, was dropped, or is excused gets no note', async () => {

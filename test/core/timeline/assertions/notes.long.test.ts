@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
+import { play } from '../../../support/play.ts';
 import { scratchDirectory } from '../../../support/scratch.ts';
 import { ENSEMBLE, verdictOf } from '../../../support/verdicts.ts';
 

@@ -1,7 +1,6 @@
 /** What checks conclude from a lamp that is on, off, hidden or doubtful over time, and what their failures say. */
 
 import { describe, expect, test } from 'vitest';
-import { applyStrict } from '../../../../core/runner/verdict/verdict.ts';
 import { failureOf, LIT, resultOf, turning, verdictOf } from '../lamp.ts';
 
 const OTHER = '{ lamp/lit: m2 }';
@@ -141,85 +140,6 @@ describe('checks with `since`', () => {
       expect(failure?.hint).toContain('Bind them earlier');
     },
   );
-});
-
-describe('checks that held before a fault', () => {
-  const waiting = `{ expect: ${LIT}, within: 3s }`;
-  const since = `{ expect: ${LIT}, within: 3s, since: knock }`;
-  const COMMAND = '{ host: m2, run: "true" }';
-
-  test.each([
-    ['right after it', 'on', [KNOCK, waiting], true],
-    [
-      'after steps that change nothing',
-      'on',
-      [KNOCK, '{ let: { a: m1 } }', `{ expect: ${LIT} }`, WAIT, waiting],
-      true,
-    ],
-    ['after a second fault', 'on', ['{ fault: lamp/knock }', KNOCK, since], true],
-    ['after a command, with `since`', 'on', [KNOCK, COMMAND, since], true],
-    ['if it fails only later', 'on off on', [KNOCK, WAIT, since], true],
-    ['after a command', 'on', [KNOCK, COMMAND, waiting], true],
-    ['after a command alone', 'on', [COMMAND, waiting], true],
-    ['in another group', 'on', [`{ steps: [${KNOCK}] }`, `{ name: g, steps: [${waiting}] }`], true],
-    [
-      'that an earlier command has made true',
-      'off',
-      ['{ host: m1, run: turn on }', COMMAND, waiting],
-      false,
-    ],
-    [
-      'that a command made true before the fault',
-      'off',
-      ['{ host: m1, run: turn on }', KNOCK, waiting],
-      true,
-    ],
-    [
-      'in a loop of which one round proves it',
-      'off on',
-      [`{ repeat: 2, steps: [{ fault: lamp/knock }, ${waiting}] }`],
-      false,
-    ],
-    [
-      'with an excuse',
-      'on',
-      [
-        KNOCK,
-        '{ expect: { lamp/lit: m1, without: { warning: check/held-before-fault, because: a test } }, within: 3s }',
-      ],
-      false,
-    ],
-    ['with `since` of another step', 'on', [KNOCK, since.replace('knock', 'start')], false],
-    ['without `within`', 'on', [KNOCK, `{ expect: ${LIT} }`, WAIT], false],
-    ['with `for`', 'on', [KNOCK, `{ expect: ${LIT}, within: 1s, for: 1s }`], true],
-    ['if it failed in between', 'on hidden on', [KNOCK, WAIT, waiting], false],
-    ['if it did not', 'off on', [KNOCK, WAIT, waiting], false],
-  ])('a check that held before a fault gets a note %s', async (_, states, steps, isNoted) => {
-    const verdict = await verdictOf([turning(states), '{ wait: 10ms }', ...steps]);
-    expect(verdict).toBe(isNoted ? 'passed check/held-before-fault' : 'passed');
-  });
-
-  const WHENEVER = `whenever: { when: { lamp/lit: m2 }, then: { cluster: led }, within: 1s }`;
-
-  test.each([
-    ['fails right after the fault', [KNOCK, WAIT, waiting], '', false],
-    ['fails if `since` names the fault', [KNOCK, COMMAND, since], '', false],
-    ['passes after a command', [COMMAND, waiting], '', true],
-    ['passes after a fault and a command', [KNOCK, COMMAND, waiting], '', true],
-    [
-      'passes if `since` names a command',
-      ['{ host: m2, run: "true", as: knock }', since],
-      '',
-      true,
-    ],
-    ['passes in another group', [KNOCK, `{ name: g, steps: [${waiting}] }`], '', true],
-    ['passes with `for`', [KNOCK, `{ expect: ${LIT}, within: 1s, for: 1s }`], '', true],
-    ['passes as a `then`', [KNOCK, '{ host: m2, run: turn on }', WAIT], WHENEVER, true],
-  ])('with --strict, a check that held before a fault %s', async (_, steps, more, passes) => {
-    const result = await resultOf([turning('on'), '{ wait: 10ms }', ...steps], more);
-    expect(result.vacuous.map(({ code }) => code)).toContain('check/held-before-fault');
-    expect(applyStrict(result).passed).toBe(passes);
-  });
 });
 
 describe('`always`, `never` and `sometimes`', () => {

@@ -1,7 +1,7 @@
 /** `each Role` with a dead member, and the two selectors that say whether it is included. */
 
 import { expect, test } from 'vitest';
-import { resultAt, verdictsByLevel } from '../../../support/strict.ts';
+import { strictResult, strictVerdict } from '../../../support/strict.ts';
 
 const KILL = '{ fault: kill, process: Agent, host: m1 }';
 const after = (first: string, steps: string) =>
@@ -13,12 +13,12 @@ test.each([
   '{ host: EACH, write: /root/f, content: x }',
   '{ let: { agents: EACH } }, { host: agents, run: uname }',
   '{ fault: power-off, host: EACH }',
-])('level 2 fails %s only if it skips a member implicitly', async (steps) => {
+])('%s is in doubt only if it skips a member implicitly', async (steps) => {
   const verdicts = (first: string, selector: string) =>
-    verdictsByLevel(after(first, steps.replace('EACH', selector)));
-  expect(await verdicts(KILL, 'each Agent')).toEqual(['passed', 'check/skipped-member']);
-  expect(await verdicts('{ wait: 1s }', 'each Agent')).toEqual(['passed', 'passed']);
-  expect(await verdicts(KILL, 'each running Agent')).toEqual(['passed', 'passed']);
+    strictVerdict(after(first, steps.replace('EACH', selector)));
+  expect(await verdicts(KILL, 'each Agent')).toBe('check/skipped-member');
+  expect(await verdicts('{ wait: 1s }', 'each Agent')).toBe('passed');
+  expect(await verdicts(KILL, 'each running Agent')).toBe('passed');
 });
 
 test.each([
@@ -27,7 +27,7 @@ test.each([
   '{ host: each up Agent, run: uname }',
   '{ host: [m1, each Agent], run: uname }',
 ])('%s gets no skipped-member note', async (step) => {
-  expect(await verdictsByLevel(after(KILL, step))).toEqual(['passed', 'passed']);
+  expect(await strictVerdict(after(KILL, step))).toBe('passed');
 });
 
 test.each([
@@ -36,7 +36,7 @@ test.each([
   ['{ each: { h: each member of Agent }, steps: [{ host: h, run: uname }] }', ['m1', 'm2']],
   ['{ each: { h: each running Agent }, steps: [{ host: h, run: uname }] }', ['m2']],
 ])('with one member dead, %s runs on %j', async (step, hosts) => {
-  const { steps, failure } = await resultAt(2, `timeline: [${KILL}, ${step}]`);
+  const { steps, failure } = await strictResult(`timeline: [${KILL}, ${step}]`);
   expect(failure).toBeUndefined();
   const typed = steps.flatMap(({ commands }) => commands).filter(({ text }) => text === 'uname');
   expect(typed.map(({ host }) => host)).toEqual(hosts);
@@ -46,14 +46,14 @@ test.each(['process: EACH', 'process: Agent, host: EACH', 'process: EACH, host: 
   'both selectors keep their meaning in the check { %s }',
   async (check) => {
     const resultWith = (selector: string) =>
-      resultAt(2, after(KILL, `{ expect: { ${check.replace('EACH', selector)} } }`));
+      strictResult(after(KILL, `{ expect: { ${check.replace('EACH', selector)} } }`));
     expect((await resultWith('each running Agent')).passed).toBe(true);
     expect((await resultWith('each member of Agent')).failure?.by).toBe('expectation');
   },
 );
 
-test('below its strict level, the skipped-member note names the host and both selectors', async () => {
-  const { vacuous } = await resultAt(1, after(KILL, '{ host: each Agent, run: uname }'));
+test('the skipped-member note names the host and both selectors', async () => {
+  const { vacuous } = await strictResult(after(KILL, '{ host: each Agent, run: uname }'));
   const note = vacuous.find(({ code }) => code === 'check/skipped-member');
   expect(note?.why).toContain('skipped m1');
   expect(note?.hint).toMatch(/`each member of Agent`.*`each running Agent`/);

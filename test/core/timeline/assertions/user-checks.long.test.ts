@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { definePlugin, t } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { resultWith } from '../../../../tools/combinations/plain-evaluation.ts';
 import { writeInto } from '../../../../tools/combinations/try-combination.ts';
+import { play } from '../../../support/play.ts';
 import { Counting } from '../view/trackers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-user-checks-'));

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, t } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 /** From 20 s to 40 s the broker is overloaded and has no quorum. Its state never changes. */
 const broker = definePlugin({

@@ -1,7 +1,6 @@
 /** An option of a fault that another option overrules. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/rules/levels.ts';
 import { runSteps } from '../lamp.ts';
 
 test.each([
@@ -18,5 +17,5 @@ test.each([
   expect(notes.map(({ why }) => why)).toEqual([
     expect.stringContaining(`\`${option}\` has no effect`),
   ]);
-  expect(failingLevel(notes[0]!) === 5).toBe(isStrict);
+  expect(notes[0]!.effect === 'doubts').toBe(isStrict);
 });

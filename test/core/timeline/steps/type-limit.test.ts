@@ -1,7 +1,7 @@
 /** A command does not wait for hours unless the scenario says so. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function typed(step: object) {
   const timeline = [{ host: 'm1', terminal: 'a', ...step }];

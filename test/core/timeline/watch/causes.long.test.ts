@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, t } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const ZK = 'QuorumPeerMain';
 const soon = (check: object) => ({ expect: check, within: '1m' });
@@ -206,7 +206,7 @@ async function failureOf(timeline: readonly object[], hasSystemd = false) {
   return (
     await play(
       { cluster, uptime: '0s', let: names, timeline },
-      { strictLevel: 5, plugins: [ownChecks] },
+      { strict: true, plugins: [ownChecks] },
     )
   ).failure;
 }
@@ -244,7 +244,7 @@ test('a repair does not excuse a late effect of the impairment that the run show
     { heal: 'everything' },
     { wait: '5m' },
   ];
-  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 5 });
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strict: true });
   expect(failure?.by).toBe('check/false-later');
 });
 
@@ -274,7 +274,7 @@ test('a check that had to wait for a failover has waited in the impairment', asy
     soon({ datanode: 'm4', is: 'live' }),
     { heal: 'everything' },
   ];
-  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strictLevel: 5 });
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strict: true });
   expect(failure?.message).toBeUndefined();
 });
 

@@ -1,11 +1,11 @@
-/** A fault, its heal and `cluster: whole` pass at level 5, unless the cluster does not recover in time. */
+/** A fault, its heal and `cluster: whole` pass, unless the cluster does not recover in time. */
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const WHOLE = { cluster: 'whole' };
-const STRICT = { executor: 'inline', strictLevel: 5 } as const;
+const STRICT = { executor: 'inline', strict: true } as const;
 
 test.each([1, 2, 3, 4])('the cluster stays whole after a failover, with seed %i', async (seed) => {
   const timeline = [

@@ -1,7 +1,7 @@
 /** The watch of a query that may mean only its own moment gives a note, and excuses a change by its cause. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const TEMPORARY = 'check/temporary-result';
 
@@ -9,7 +9,7 @@ const TEMPORARY = 'check/temporary-result';
 async function judge(cluster: object | string, timeline: readonly object[], more = {}) {
   const { failure, result } = await play(
     { cluster, timeline, ...more },
-    { executor: 'inline', strictLevel: 5 },
+    { executor: 'inline', strict: true },
   );
   const notes = result.vacuous.filter(({ code }) => code === TEMPORARY).map(({ why }) => why);
   return { failure: failure && (failure.by ?? failure.message), notes };

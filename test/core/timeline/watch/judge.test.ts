@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { FULL_WATCH } from '../../../../core/scenario/watch-profiles.ts';
 import type { ExperimentResult } from '../../../../core/timeline/watch/experiment.ts';
 import type { MadeExperiment } from '../../../../core/timeline/watch/judge/inquiry.ts';
 import { judgeWatches, type RecordedRun } from '../../../../core/timeline/watch/judge/judge.ts';
@@ -15,7 +16,6 @@ const wait = (forS: number): ModelStep[] => (forS > 0 ? [{ kind: 'wait', forS }]
 
 const claims = fc
   .record({
-    level: fc.constantFrom(3 as const, 4 as const),
     timeoutS: fc.constantFrom(15, 50, 630, 2_000),
     beforeS: fc.constantFrom(0, 1, 4),
     afterS: fc.constantFrom(0, 2, 40, 700),
@@ -47,10 +47,9 @@ function notesOf(
 ) {
   const run: RecordedRun = {
     record: recordOf(steps),
-    level: 4,
+    profile: FULL_WATCH,
     notes: [],
-    silencedNotes: [],
-    expectsFailure: false,
+    waivers: [],
     replays: 'possible',
     ...settings,
   };
@@ -69,15 +68,14 @@ function notesOf(
   }
 }
 
-const passes = (steps: readonly ModelStep[], level: 3 | 4) =>
-  notesOf(steps, { level }).length === 0;
+const passes = (steps: readonly ModelStep[]) => notesOf(steps, {}).length === 0;
 
 test('a lock that will expire passes only if the timeline expects that, or waits and then prevents it', async () => {
-  const law = fc.property(claims, ({ steps, level, timeoutS, beforeS, afterS, ending }) => {
+  const law = fc.property(claims, ({ steps, timeoutS, beforeS, afterS, ending }) => {
     const actsInTime = beforeS + afterS < timeoutS;
     const isExpected = ending === 'expiry' || (ending === 'unlock' && !actsInTime);
     const isRepaired = ending === 'heal' && beforeS > 0 && actsInTime;
-    expect(passes(steps, level)).toBe(timeoutS > 16 * 60 || isExpected || isRepaired);
+    expect(passes(steps)).toBe(timeoutS > 16 * 60 || isExpected || isRepaired);
   });
   await fc.assert(law, RUNS);
 });
@@ -88,16 +86,16 @@ test('unrelated checks and faults change no verdict', async () => {
     ...[0.5, 8, 100, NEVER].map((forS) => ({ kind: 'other-fault' as const, forS })),
   );
   const additions = fc.array(fc.tuple(unrelated, fc.nat(1_000)), { minLength: 1, maxLength: 3 });
-  const law = fc.property(claims, additions, ({ steps, level }, added) => {
+  const law = fc.property(claims, additions, ({ steps }, added) => {
     const edited = [...steps];
     for (const [step, place] of added) edited.splice(place % (edited.length + 1), 0, step);
-    expect(passes(edited, level)).toBe(passes(steps, level));
+    expect(passes(edited)).toBe(passes(steps));
   });
   await fc.assert(law, RUNS);
 });
 
 test('splitting a wait changes no verdict, even around an unrelated check', async () => {
-  const law = fc.property(claims, fc.constantFrom(2, 5), ({ steps, level }, parts) => {
+  const law = fc.property(claims, fc.constantFrom(2, 5), ({ steps }, parts) => {
     const split = steps.flatMap((step) =>
       step.kind === 'wait'
         ? Array.from({ length: parts }, (): ModelStep[] => [
@@ -106,7 +104,7 @@ test('splitting a wait changes no verdict, even around an unrelated check', asyn
           ]).flat()
         : step,
     );
-    expect(passes(split, level)).toBe(passes(steps, level));
+    expect(passes(split)).toBe(passes(steps));
   });
   await fc.assert(law, { ...RUNS, numRuns: 100 });
 });
@@ -118,20 +116,17 @@ test('a replay that shows nothing never lets a false claim pass', async () => {
     hasOtherFailure: false,
     error: 'it crashed',
   };
-  const law = fc.property(claims, ({ steps, level }) => {
-    fc.pre(!passes(steps, level));
-    expect(notesOf(steps, { level }, broken)).not.toEqual([]);
-    expect(notesOf(steps, { level: 3, replays: 'real-processes' })).toEqual(['check/not-verified']);
+  const law = fc.property(claims, ({ steps }) => {
+    fc.pre(!passes(steps));
+    expect(notesOf(steps, {}, broken)).not.toEqual([]);
+    expect(notesOf(steps, { replays: 'real-processes' })).not.toEqual([]);
   });
   await fc.assert(law, RUNS);
 });
 
-test('a note that needs a replay of real processes is not verified, unless the scenario silences that', () => {
-  const notes = [createNote('lamp', 'check/too-soon', {}, AT)];
-  const codesWith = (silencedNotes: string[]) =>
-    notesOf([], { notes, silencedNotes, replays: 'real-processes' });
-  expect(codesWith([])).toEqual(['check/too-soon', 'check/not-verified']);
-  expect(codesWith(['check/not-verified'])).toEqual(['check/too-soon']);
+test('a note that needs a replay of real processes is not verified', () => {
+  const notes = [createNote('a job', 'check/job-running', {}, AT)];
+  expect(notesOf([], { notes, replays: 'real-processes' })).toEqual(['check/not-verified']);
 });
 
 test('a step that begins at the instant of an expected fall has not caused it', () => {
@@ -141,7 +136,7 @@ test('a step that begins at the instant of an expected fall has not caused it', 
     { kind: 'expect-unlocked' },
     { kind: 'heal' },
   ];
-  expect(notesOf(steps, { level: 3, replays: 'real-processes' })).toEqual([]);
+  expect(notesOf(steps, { replays: 'real-processes' })).toEqual([]);
 });
 
 test.each([

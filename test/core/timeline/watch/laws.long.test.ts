@@ -2,10 +2,9 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 type Step = Record<string, unknown>;
-type Level = 3 | 4 | 5;
 
 const ZK = 'QuorumPeerMain';
 const WATCH_NOTES: readonly unknown[] = [
@@ -90,23 +89,21 @@ const claims = fc.oneof(
   ),
 );
 
-async function run(timeline: readonly Step[], strictLevel: Level, rest: object = {}) {
+async function run(timeline: readonly Step[], rest: object = {}) {
   const scenario = { cluster, uptime: '0s', let: { f: `any follower ${ZK}` }, timeline, ...rest };
-  return (await play(scenario, { strictLevel })).result;
+  return (await play(scenario, { strict: true })).result;
 }
 
 /** The laws draw the same claims again and again. */
 const verdicts = new Map<string, Promise<boolean>>();
 
-function lasts(timeline: readonly Step[], level: Level): Promise<boolean> {
-  return verdicts.getOrInsertComputed(JSON.stringify([timeline, level]), () =>
-    judge(timeline, level),
-  );
+function lasts(timeline: readonly Step[]): Promise<boolean> {
+  return verdicts.getOrInsertComputed(JSON.stringify(timeline), () => judge(timeline));
 }
 
-/** Leaves out the notes of levels 1 and 2, which go by the shape of a timeline. */
-async function judge(timeline: readonly Step[], level: Level): Promise<boolean> {
-  const { failure, vacuous } = await run(timeline, level);
+/** Leaves out the notes that go by the shape of a timeline. */
+async function judge(timeline: readonly Step[]): Promise<boolean> {
+  const { failure, vacuous } = await run(timeline);
   expect(failure?.kind ?? 'strict', failure?.message).toBe('strict');
   return !vacuous.some(({ code }) => WATCH_NOTES.includes(code));
 }
@@ -121,11 +118,7 @@ const RECOVERY: Step[] = [
   { expect: running },
 ];
 
-async function expectSameVerdicts(
-  edits: fc.Arbitrary<Edit>,
-  levels: readonly Level[] = [3, 5],
-  numRuns = 40,
-) {
+async function expectSameVerdicts(edits: fc.Arbitrary<Edit>, numRuns = 40) {
   const seen = new Set<boolean>();
   const cases = fc
     .tuple(claims, edits)
@@ -133,15 +126,11 @@ async function expectSameVerdicts(
   const changed = cases.filter(
     ({ timeline, edited }) => JSON.stringify(timeline) !== JSON.stringify(edited),
   );
-  const law = fc.asyncProperty(
-    changed,
-    fc.constantFrom(...levels),
-    async ({ timeline, edited }, level) => {
-      const verdict = await lasts(timeline, level);
-      seen.add(verdict);
-      expect(await lasts(edited, level)).toBe(verdict);
-    },
-  );
+  const law = fc.asyncProperty(changed, async ({ timeline, edited }) => {
+    const verdict = await lasts(timeline);
+    seen.add(verdict);
+    expect(await lasts(edited)).toBe(verdict);
+  });
   await fc.assert(law, { numRuns, endOnFailure: true });
   expect(seen.size).toBe(2);
 }
@@ -167,23 +156,22 @@ const eachWait =
 test('an unrelated check changes no verdict', async () => {
   const hostsFile = { file: '/etc/hosts', host: 'x1' };
   const touchLater = { host: 'x1', run: '(sleep 50; touch /f) >/dev/null 2>&1 &' };
-  await expectSameVerdicts(inserted(oneOf([{ expect: hostsFile }], [soon(hostsFile)])), [3, 5], 20);
-  await expectSameVerdicts(appended(oneOf([touchLater, soon({ file: '/f', host: 'x1' })])), [5]);
+  await expectSameVerdicts(inserted(oneOf([{ expect: hostsFile }], [soon(hostsFile)])), 20);
+  await expectSameVerdicts(appended(oneOf([touchLater, soon({ file: '/f', host: 'x1' })])));
 });
 
 test('an unrelated fault changes no verdict', async () => {
   const delay = { fault: 'delay', between: ['x1', 'x2'], by: '1ms' };
   const faults = oneOf([delay], [{ ...delay, for: '8s' }], [{ fault: 'power-off', host: 'x2' }]);
-  // Level 3 watches only the checks that follow a fault, so there a fault can uncover a false claim.
-  await expectSameVerdicts(inserted(faults), [5], 80);
-  await expectSameVerdicts(appended(faults), [3], 20);
+  await expectSameVerdicts(inserted(faults), 80);
+  await expectSameVerdicts(appended(faults), 20);
 });
 
 test('splitting a wait changes no verdict', async () => {
   const split = (parts: number) =>
     eachWait((seconds) => ({ repeat: parts, steps: [wait(seconds / parts)] }));
   await expectSameVerdicts(fc.constantFrom(2, 125).map(split));
-  expect([await lasts(RECOVERY, 3), await lasts(split(125)(RECOVERY), 3)]).toEqual([true, true]);
+  expect([await lasts(RECOVERY), await lasts(split(125)(RECOVERY))]).toEqual([true, true]);
 });
 
 test('how a wait is spent changes no verdict', async () => {
@@ -197,39 +185,18 @@ test('how a wait is spent changes no verdict', async () => {
     ],
   }));
 
-  await expectSameVerdicts(fc.constantFrom('', 'date; ').map(sleep), [3], 15);
-  await expectSameVerdicts(fc.constantFrom(sleep(''), inScript, forCheck), [5], 25);
-});
-
-test('level 5 fails every claim that a lower level fails', async () => {
-  const lateKill = oneOf([], [{ host: 'f', run: '(sleep 200; pkill -9 java) >/dev/null 2>&1 &' }]);
-  const afterRecovery = oneOf([
-    { fault: 'delay', between: ['x1', 'x2'], by: '1ms', for: '1s' },
-    wait(2),
-    { expect: running },
-  ]);
-  const seen = new Set<string>();
-
-  const timelines = fc.oneof(claims, inOrder(lateKill, afterRecovery));
-  const law = fc.asyncProperty(timelines, async (timeline) => {
-    const lower = [await lasts(timeline, 3), await lasts(timeline, 4)];
-    seen.add(lower.join());
-    if (lower.includes(false)) expect(await lasts(timeline, 5)).toBe(false);
-  });
-  await fc.assert(law, { numRuns: 25, endOnFailure: true });
-
-  // Each of the two levels has missed a claim that the other has found.
-  expect([...seen]).toEqual(expect.arrayContaining(['false,true', 'true,false']));
+  await expectSameVerdicts(fc.constantFrom('', 'date; ').map(sleep), 15);
+  await expectSameVerdicts(fc.constantFrom(sleep(''), inScript, forCheck), 25);
 });
 
 test('the edit that a note advises makes the steps themselves fail', async () => {
   const law = fc.asyncProperty(claims, async (timeline) => {
-    const note = (await run(timeline, 5)).vacuous.find(({ code }) => WATCH_NOTES.includes(code));
+    const note = (await run(timeline)).vacuous.find(({ code }) => WATCH_NOTES.includes(code));
     fc.pre(note !== undefined);
     const [, duration] = /in the next step, with `for: (\w+)`/.exec(note!.hint!)!;
     const at = timeline.findIndex((step) => step.expect && !step.terminal);
     const edited = timeline.toSpliced(at + 1, 0, { expect: timeline[at]!.expect, for: duration });
-    expect((await run(edited, 5)).failure?.kind).toBe('expectation');
+    expect((await run(edited)).failure?.kind).toBe('expectation');
   });
   await fc.assert(law, { numRuns: 15, endOnFailure: true });
 });
@@ -253,7 +220,7 @@ test.each([
   [{ never: { ...noErrors, is: 'at least 1' } }, 'end the timeline with `wait: 30s`', wait(30)],
 ])('the advice for %j keeps it failing', async (final, advice, lastStep) => {
   const rest = { workloads, ...final };
-  expect((await run(REFUSE_WRITES, 5, rest)).failure?.hint).toContain(advice);
-  const { failure } = await run([...REFUSE_WRITES, lastStep], 5, rest);
+  expect((await run(REFUSE_WRITES, rest)).failure?.hint).toContain(advice);
+  const { failure } = await run([...REFUSE_WRITES, lastStep], rest);
   expect(failure?.kind).toMatch(/expectation|always|never/);
 });

@@ -84,7 +84,6 @@ class World {
       stepAt: { ...AT, line: id },
       owner: 'expect',
       forUs: undefined,
-      excused: [],
       isCombined: false,
       readsMeasure: false,
       claimsSurvival: true,
@@ -94,7 +93,6 @@ class World {
       actionCount: this.actions.length,
       isFinal: false,
       isTransient: false,
-      isTooSoon: false,
       hasLapsed: false,
       past: isUnlocked
         ? [

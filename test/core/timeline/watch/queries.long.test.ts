@@ -2,8 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import type { StrictLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const ZK = 'QuorumPeerMain';
 const CHANGED = 'check/result-changed';
@@ -20,9 +19,9 @@ const CUT = { fault: 'partition', between: ['f', 'rest'] };
 const JPS = { host: 'f', run: 'jps', expect: { contains: ZK } };
 const FOLLOWS = { host: 'f', run: 'zkServer.sh status', expect: { contains: 'follower' } };
 
-async function failureOf(timeline: readonly object[], strictLevel: StrictLevel = 5) {
+async function failureOf(timeline: readonly object[]) {
   const scenario = { cluster, uptime: '0s', let: { f: `any follower ${ZK}` } };
-  const { failure } = await play({ ...scenario, timeline }, { strictLevel });
+  const { failure } = await play({ ...scenario, timeline }, { strict: true });
   return failure && (failure.by ?? failure.message);
 }
 
@@ -37,10 +36,6 @@ test.each([
   { host: 'f', run: 'zkCli.sh', stdin: 'ls /', expect: { contains: '[zookeeper]' } },
 ])('a result that does not last fails: $run', async (query) => {
   expect(await failureOf([killIn(10), query])).toBe(CHANGED);
-});
-
-test('level 4 does not repeat a query', async () => {
-  expect(await failureOf([killIn(10), JPS], 4)).toBeUndefined();
 });
 
 test('steps that change nothing may follow', async () => {
@@ -78,7 +73,7 @@ test('the note quotes the new result', async () => {
     { host: 'h', run: 'echo old > /f; (sleep 5; echo new > /f) &' },
     { host: 'h', run: 'cat /f', expect: 'old' },
   ];
-  const { failure } = await play({ cluster: { hosts: { h: {} } }, timeline }, { strictLevel: 5 });
+  const { failure } = await play({ cluster: { hosts: { h: {} } }, timeline }, { strict: true });
   expect(failure?.message).toMatch(/on h, expected .*old.*, but got: new$/);
 });
 
@@ -151,7 +146,7 @@ test("a plugin's command is repeated if it declares that, and an error counts on
       });
     const impairment = `(sleep 2; touch /down; sleep ${downUntilS - 2}; rm /down) >/dev/null 2>&1 &`;
     const timeline = [impairment, 'probe'].map((run) => ({ host: 'h', run }));
-    const options = { plugins: [makeProbe], strictLevel: 5 } as const;
+    const options = { plugins: [makeProbe], strict: true } as const;
     return (await play({ cluster: { hosts: { h: {} } }, timeline }, options)).failure?.by;
   };
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, t } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const holdsBetween = (name: string, fromS: number, toS: number) => ({
   summary: 'Holds for a while',
@@ -22,16 +22,15 @@ const makeShop = () =>
     expectations: { shard: holdsBetween('shard', 0, 8), backup: holdsBetween('backup', 12, 9_999) },
   });
 
-test('one does not contradict another that has the same value, from level 5', async () => {
+test('one does not contradict another that has the same value', async () => {
   const timeline = [
     { host: 'h', run: 'date' },
     { expect: { 'shop/shard': 'orders' } },
     { wait: '15s' },
     { expect: { 'shop/backup': 'orders' } },
   ];
-  const run = (strictLevel: 4 | 5) =>
-    play({ cluster: { hosts: { h: {} } }, timeline }, { plugins: [makeShop], strictLevel });
+  const scenario = { cluster: { hosts: { h: {} } }, timeline };
+  const run = await play(scenario, { plugins: [makeShop], strict: true });
 
-  expect((await run(4)).failure).toBeUndefined();
-  expect((await run(5)).failure?.message).toContain('check/did-not-last:fewer-excuses');
+  expect(run.failure?.by).toBe('check/did-not-last');
 });

@@ -1,30 +1,29 @@
 /** What counts as a wait between a disruption and a check, which the timeline then repairs in time. */
 
 import { expect, test } from 'vitest';
-import type { StrictLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const ZK = 'QuorumPeerMain';
 const ENSEMBLE = { cluster: 'quorate/zookeeper', uptime: '0s', let: { f: `any follower ${ZK}` } };
 const CUT = { fault: 'partition', between: ['f', 'rest'] };
 const FOLLOWS = { expect: { role: ZK, host: 'f', is: 'follower' } };
 
-async function passes(timeline: readonly object[], strictLevel: StrictLevel = 5) {
-  const { failure } = await play({ ...ENSEMBLE, timeline }, { strictLevel });
+async function passes(timeline: readonly object[]) {
+  const { failure } = await play({ ...ENSEMBLE, timeline }, { strict: true });
   expect(failure?.by ?? 'check/false-later', failure?.message).toBe('check/false-later');
   return !failure;
 }
 
-test('the end of a fault is a wait at level 5, and not at level 4', async () => {
+test('the end of a fault is a wait', async () => {
   const lag = { fault: 'delay', between: ['c1', 'm1'], by: '5ms', for: '3s', as: 'lag' };
   const timeline = [CUT, lag, { wait: 'lag' }, FOLLOWS, { heal: 'all' }];
-  expect([await passes(timeline), await passes(timeline, 4)]).toEqual([true, false]);
+  expect(await passes(timeline)).toBe(true);
 });
 
 test('a quick command is a wait, and gets a note', async () => {
   const codesAfter = async (step: object) => {
     const timeline = [CUT, step, FOLLOWS, { heal: 'all' }];
-    const run = await play({ ...ENSEMBLE, timeline }, { strictLevel: 5 });
+    const run = await play({ ...ENSEMBLE, timeline }, { strict: true });
     run.expectPassed();
     return run.result.vacuous.map(({ code }) => code);
   };
@@ -35,7 +34,7 @@ test('a quick command is a wait, and gets a note', async () => {
 
 test('a millisecond is no wait', async () => {
   const timeline = [CUT, { wait: '1ms' }, FOLLOWS, { heal: 'all' }];
-  expect([await passes(timeline), await passes(timeline, 4)]).toEqual([false, true]);
+  expect(await passes(timeline)).toBe(false);
 });
 
 test.each([

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, type WorkloadDefinition } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 /** Its writes fail while the file /full exists. */
 const pluginWith = (declared: Pick<WorkloadDefinition, 'model' | 'isWrite'>) => () =>
@@ -31,7 +31,7 @@ const pluginWith = (declared: Pick<WorkloadDefinition, 'model' | 'isWrite'>) => 
 const BY_MODEL = pluginWith({ model: 'register' });
 const BY_NAME = pluginWith({ isWrite: (what) => what === 'write' });
 
-function recover(plugin: typeof BY_MODEL, fault: string, check: object, strictLevel: 4 | 5 = 5) {
+function recover(plugin: typeof BY_MODEL, fault: string, check: object) {
   const timeline = [
     { wait: '1s' },
     { host: 'c1', run: fault, as: 'fault' },
@@ -39,7 +39,7 @@ function recover(plugin: typeof BY_MODEL, fault: string, check: object, strictLe
   ];
   const workloads = { users: { workload: 'store/clients', host: 'c1' } };
   const scenario = { cluster: { hosts: { c1: {} } }, workloads, timeline };
-  return play(scenario, { plugins: [plugin], strictLevel });
+  return play(scenario, { plugins: [plugin], strict: true });
 }
 
 const WRITES = { measure: 'users.acknowledged-writes' };
@@ -48,7 +48,6 @@ const ALL = { measure: 'users.acknowledged' };
 test.each([BY_MODEL, BY_NAME])('reads are no recovery (%#)', async (plugin) => {
   expect((await recover(plugin, 'touch /full', WRITES)).failure?.actual).toContain('writes is 0');
   expect((await recover(plugin, 'touch /full', ALL)).failure?.by).toBe('check/only-reads');
-  (await recover(plugin, 'touch /full', ALL, 4)).expectPassed();
 
   (await recover(plugin, 'date', WRITES)).expectPassed();
   (await recover(plugin, 'date', ALL)).expectPassed();
@@ -65,7 +64,7 @@ test('`not` does not hide that only reads were counted', async () => {
 
   const run = await play(
     { cluster: { hosts: { c1: {} } }, workloads, timeline },
-    { plugins: [BY_NAME], strictLevel: 5 },
+    { plugins: [BY_NAME], strict: true },
   );
   expect(run.failure?.by).toBe('check/only-reads');
 });

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import type { AllowedAnomaly } from '../../../../core/plugin/history.ts';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
-function playRollback(allow: AllowedAnomaly[], strictLevel: 4 | 5) {
+function playRollback(allow: AllowedAnomaly[], strict = true) {
   const store = () =>
     definePlugin({
       name: 'store',
@@ -40,33 +40,33 @@ function playRollback(allow: AllowedAnomaly[], strictLevel: 4 | 5) {
       timeline: [{ wait: '5s' }],
       eventually: { measure: 'users.lost', is: 0 },
     },
-    { plugins: [store], strictLevel },
+    { plugins: [store], strict },
   );
 }
 
 test('with `stale-reads`, a dirty read is a note that names only the servers that were read', async () => {
-  const run = await playRollback(['stale-reads'], 4);
+  const run = await playRollback(['stale-reads'], false);
   run.expectPassed();
   const note = run.result.vacuous.find(({ code }) => code === 'check/dirty-read');
   expect(note?.why).toMatch(/missing on s1: 2$/);
   expect(run.result.workloads[0]!.history!.collection!.dirtyValues).toBe(1);
 });
 
-test('level 5 fails a dirty read', async () => {
-  const run = await playRollback(['stale-reads'], 5);
+test('a dirty read fails a strict run', async () => {
+  const run = await playRollback(['stale-reads']);
   expect(run.result.passed).toBe(false);
   expect(run.report()).toContain('`dirty-reads`');
 });
 
 test('`dirty-reads` allows it, and stays out of the closed set in the report', async () => {
-  const run = await playRollback(['dirty-reads'], 5);
+  const run = await playRollback(['dirty-reads']);
   run.expectPassed();
   const { collection } = run.result.workloads[0]!.history!;
   expect(collection).toMatchObject({ allow: [], allowsDirtyReads: true });
 });
 
 test('without an allowance, the failure does not blame lag', async () => {
-  const run = await playRollback([], 4);
+  const run = await playRollback([], false);
   run.expectFailed('linearizability');
   expect(run.result.failure!.hint).toContain('`dirty-reads`');
 });

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, defineWorkload } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const rotating = defineWorkload({
   summary: 'Has one refused operation, two without an answer, and then only successes',

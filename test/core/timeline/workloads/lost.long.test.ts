@@ -3,9 +3,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { ScenarioResult } from '../../../../core/result/result.ts';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { project, scenarioOf } from '../../../plugins/node/support.ts';
+import { play } from '../../../support/play.ts';
 
 const FILES = {
   'counter.js': `let sum = 0;
@@ -94,7 +93,7 @@ test.each([
     ...(without.length > 0 && { without }),
   });
   expect(result.workloads[0]!.measures.lost).toBeUndefined();
-  expect([result.passed, notesOf(result).map(failingLevel)]).toEqual([true, [level]]);
+  expect([result.passed, notesOf(result).map(({ effect }) => effect)]).toEqual([true, [level]]);
 });
 
 test.each([
@@ -120,7 +119,7 @@ workloads: { users: { workload: zookeeper/sessions, host: z1 } }
 timeline: [{ wait: 1s }]
 eventually: { measure: users.lost, is: 0 }
 `;
-  (await play(text, { strictLevel: 5 })).expectPassed();
+  (await play(text, { strict: true })).expectPassed();
 });
 
 test('a limit on a metric that never had a value gets a note', async () => {
@@ -129,7 +128,7 @@ test('a limit on a metric that never had a value gets a note', async () => {
     timeline: [{ wait: '1s' }],
     always: { measure: 'recipes.messages-per-release', is: 'at most 5' },
   });
-  expect(notesOf(result).map((note) => [note.code, failingLevel(note)])).toEqual([
+  expect(notesOf(result).map((note) => [note.code, note.effect])).toEqual([
     ['check/no-operations', Number.POSITIVE_INFINITY],
   ]);
 });
@@ -153,5 +152,5 @@ test.each([
   });
   played.expectPassed();
   const notes = played.result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
-  expect(notes.map(failingLevel)).toEqual(levels);
+  expect(notes.map(({ effect }) => effect)).toEqual(levels);
 });

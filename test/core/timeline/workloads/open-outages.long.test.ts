@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 interface Setting {
   /** How long the service is down, from 3 s before the end of the timeline. */

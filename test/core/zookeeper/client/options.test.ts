@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { definePlugin, type System } from '../../../../core/plugin/index.ts';
 import { type Client, connect, ZooKeeper } from '../../../../core/plugin/zookeeper.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 /** What a plugin without type checks can write. */
 const any = (value: unknown) => value as never;

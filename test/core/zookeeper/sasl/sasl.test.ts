@@ -14,7 +14,7 @@ import {
 import { JaasError, parseJaas } from '../../../../core/zookeeper/sasl/jaas.ts';
 import { authorizedId } from '../../../../core/zookeeper/sasl/kerberos-name.ts';
 import { SaslError } from '../../../../core/zookeeper/sasl/mechanism.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const NONCE = 'OlZmezLc7poh14T2rzZ0Z8KX8TEW+HRvASsMeFOD';
 const CNONCE = 'SWV9ehM2RNh90iG93weUrmsew8QuY+Il9OLqZcvs';

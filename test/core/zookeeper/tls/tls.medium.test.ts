@@ -25,8 +25,8 @@ import {
   simulatedKeys,
 } from '../../../../core/zookeeper/tls/simulated-keys.ts';
 import { refusalOf, verifyHostName } from '../../../../core/zookeeper/tls/trust.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { formatCertificate } from '../../../../plugins/zookeeper/commands/openssl-text.ts';
+import { play } from '../../../support/play.ts';
 
 const [YEAR_2020, YEAR_2025, YEAR_2030] = [2020, 2025, 2030].map((year) => Date.UTC(year, 0)) as [
   number,

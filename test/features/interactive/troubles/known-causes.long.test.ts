@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { allTroubles } from '../../../../cli/commands/troubles/log-lines.ts';
 import { scanLogs } from '../../../../cli/commands/troubles/scan.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const ZOOKEEPER = { hosts: { m1: { roles: ['QuorumPeerMain'] } } };
 const HDFS = { hosts: { m1: { roles: ['NameNode', 'DataNode'] } } };

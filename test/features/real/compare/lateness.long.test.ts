@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { outcomeOf } from '../../../../features/real/compare/outcome.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 import { tempProject } from '../../../support/temp-project.ts';
 
 const MISSING_FILE = { file: '/f', host: 'a', exists: true };

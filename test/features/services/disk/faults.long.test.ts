@@ -5,10 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts';
-import { failingLevel } from '../../../../core/rules/levels.ts';
 import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
+import { play } from '../../../support/play.ts';
 import { lacksDisks } from '../../real/disk/support.ts';
 import { IDLE, TWO } from '../support.ts';
 
@@ -43,7 +42,7 @@ async function diskNotes(timeline: readonly object[], cluster: object = {}) {
   expect(failure?.message).toBeUndefined();
   return vacuous
     .filter(({ code }) => /disk|torn/.test(code ?? ''))
-    .flatMap((note) => [note.code, failingLevel(note)]);
+    .flatMap((note) => [note.code, note.effect]);
 }
 
 describe.skipIf(lacksDisks).each([false, true])('with `network.isolated: %s`', (isolated) => {

@@ -4,8 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const PEER = `'${process.execPath}' '${resolve('test/fixtures/services/peer.cjs')}'`;
 const states = { up: 'is up' };
@@ -167,7 +166,7 @@ test('delayed packets arrive on eth0, even after a reboot and after the heal', a
   expect(notes.map(({ code }) => code)).not.toContain('check/delay-dropped-packets');
 });
 
-test('packets that a delay has dropped get a note, which fails no strict level', async () => {
+test('packets that a delay has dropped get a note, which only informs', async () => {
   const notes = await passes(
     [
       { ...CUT, fault: 'delay', by: '1h' },
@@ -178,7 +177,7 @@ test('packets that a delay has dropped get a note, which fails no strict level',
     { hosts: { s1: { ip: '10.1.1.1' }, c1: {} } },
   );
   const dropped = notes.filter(({ code }) => code === 'check/delay-dropped-packets');
-  expect(dropped.map(failingLevel)).toEqual([Number.POSITIVE_INFINITY]);
+  expect(dropped.map(({ effect }) => effect)).toEqual([Number.POSITIVE_INFINITY]);
 });
 
 test('a host without power is silent, and keeps its data and its faults', () =>

@@ -1,7 +1,7 @@
 /** Which stalls put a verdict in doubt. The processes are real, but the test decides when the machine has stalled. */
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { preparedForLevel } from '../../../../core/runner/verdict/verdict.ts';
+import { preparedForVerdict } from '../../../../core/runner/verdict/verdict.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../../../core/workers/progress-board.ts';
 import { runWithCommands } from '../../../../features/services/run.ts';
@@ -45,7 +45,7 @@ async function playStalled(scenario: object, stalled: Stalled = {}) {
   expect(problems).toEqual([]);
 
   // `play` would run the built code, which the spies do not reach.
-  const { result } = await runWithCommands(preparedForLevel(scenarios[0]!, strictLevel), {
+  const { result } = await runWithCommands(preparedForVerdict(scenarios[0]!, strictLevel), {
     seed: 1,
     executor: 'inline',
     progressMemory: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
@@ -195,11 +195,11 @@ test('a strict run knows that a check was true long before its wait ended', asyn
   const timeline = [HEAL, { wait: '1500ms' }, { expect: { ...UP, without } }];
   const stall = { fromMs: 1_000, toMs: 1_100 };
 
-  expect((await playStalled({ timeline }, { ...stall, strictLevel: 5 })).notes).toEqual([]);
+  expect((await playStalled({ timeline }, { ...stall, strict: true })).notes).toEqual([]);
 });
 
 test('a stall that the frozen levels never counted only informs', async () => {
-  const stalled = { lagMs: 0, durationMs: 1_000, strictLevel: 5 } as const;
+  const stalled = { lagMs: 0, durationMs: 1_000, strict: true } as const;
   const { result, notes } = await playStalled(
     { timeline: [{ expect: UP, for: '300ms' }] },
     stalled,

@@ -1,7 +1,7 @@
 /** `contains` takes a string or a list of strings in every check, as it does in a matcher. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 test('every check of a text requires all strings of `contains`', async () => {
   const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'HRegionServer'];

@@ -1,7 +1,7 @@
 /** A check that forbids something shows the match that broke it. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function failureOf(cluster: string, ...steps: string[]) {
   const { result } = await play(`cluster: ${cluster}\ntimeline: [${steps}]`, {

@@ -1,7 +1,7 @@
 /** `cluster: redundant` goes by the files on disk, and not by what the daemons believe. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const REDUNDANT = { expect: { cluster: 'redundant' } };
 const ONE_NAMENODE = {

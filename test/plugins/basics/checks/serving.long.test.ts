@@ -1,7 +1,7 @@
 /** `cluster: serving`, and the selectors for holders, which need the same clusters. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const serving = { expect: { cluster: 'serving' } };
 const servingAgain = { ...serving, within: '2m' };

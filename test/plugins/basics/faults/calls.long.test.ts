@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { definePlugin, type System, t } from '../../../../core/plugin/index.ts';
 import { connectRpc, type RpcError, serveRpc } from '../../../../core/plugin/rpc.ts';
 import { connect } from '../../../../core/plugin/zookeeper.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 interface Store {
   put(key: string): void;

@@ -1,7 +1,7 @@
 /** `fault: reboot`, and the commands that take a host down. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const cluster = { extends: 'quorate/zookeeper', systemd: { restart: 'always' } };
 const plain = { hosts: ['m1', 'c1'] };

@@ -1,7 +1,7 @@
 /** `fault: restart`. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 test('a daemon ends and is started again, at once or at a trigger', async () => {
   const { result } = await play(`cluster: quorate/zookeeper

@@ -1,7 +1,7 @@
 /** Exit statuses of HBase's tools that no saved real outcome covers. */
 
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'HRegionServer'];
 

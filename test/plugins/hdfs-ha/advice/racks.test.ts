@@ -3,12 +3,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { DatanodeDescriptor } from '../../../../plugins/hdfs-ha/namenode/blocks/block-info.ts';
 import {
   chooseReplicaToDelete,
   chooseTargets,
 } from '../../../../plugins/hdfs-ha/namenode/blocks/placement.ts';
+import { play } from '../../../support/play.ts';
 
 /** DataNodes with these racks. Their addresses end with their numbers. */
 function nodesIn(racks: readonly number[]): DatanodeDescriptor[] {

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 type Line = readonly [run: string, output?: string, exit?: number];
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
+import { play } from '../../../support/play.ts';
 
 test.each([
   ['-reconfig, -refreshNamenodes and -fetchImage act on running daemons', 'dfsadmin'],

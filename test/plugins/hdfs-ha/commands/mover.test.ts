@@ -1,7 +1,7 @@
 /** `hdfs mover` on a DataNode with a disk and an archive. */
 
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const sh = (run: string) => ({ host: 'm1', run });
 const isStoredOn = (path: string, type: string) =>

@@ -2,8 +2,8 @@
 
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { compress, expand } from '../../../../plugins/linux/lib/gzip.ts';
+import { play } from '../../../support/play.ts';
 
 const cluster = { plugins: ['linux'], hosts: ['m1', 'm2'] };
 
@@ -203,12 +203,11 @@ test('`curl -O` and `wget -c` name the file after the URL', async () => {
 });
 
 test.each([
-  ['/proc/meminfo', 4, true],
-  ['/proc/meminfo', 5, false],
-  ['/proc/$$/status', 5, false],
-  ['/proc/99999/status', 5, true],
-] as const)('a step that reads %s passes level %i: %s', async (path, strictLevel, passes) => {
+  ['/proc/meminfo', false],
+  ['/proc/$$/status', false],
+  ['/proc/99999/status', true],
+] as const)('a step that reads %s passes: %s', async (path, passes) => {
   const timeline = [{ host: 'm1', run: `grep -qs Swap ${path} || echo none`, expect: 'none' }];
-  const run = await play({ cluster, timeline }, { executor: 'inline', strictLevel });
+  const run = await play({ cluster, timeline }, { executor: 'inline', strict: true });
   expect(run.passed).toBe(passes);
 });

@@ -1,8 +1,8 @@
 /** How operators' scripts find JVMs with `ps`, `pgrep`, `pkill` and `jps`. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { parseLaunchCommand } from '../../../../plugins/yarn-ha/nodemanager/launch-command.ts';
+import { play } from '../../../support/play.ts';
 
 const on = (run: string, output: string | { matches: string }, exit = 0) => ({
   host: 'm1',

@@ -1,7 +1,7 @@
-/** A command that depends on a figure that `ps` or `/jmx` lacks gets a note of level 5. */
+/** A command that depends on a figure that `ps` or `/jmx` lacks is in doubt. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const USE_PS_FIGURES = [
   `ps aux | grep sshd | awk '$3 > 50'`,
@@ -73,20 +73,17 @@ const USE_PRESENT_ATTRIBUTES = [
   `jq '.beans[].DeadNodes // empty | fromjson | to_entries[] | .key, .value.decommissioned' beans`,
 ];
 
-test('only the scripts that use a missing figure get a note, and they pass level 4', async () => {
+test('only the scripts that use a missing figure get a note', async () => {
   const expected = [...USE_ABSENT_ATTRIBUTES, ...USE_PS_FIGURES];
   const scripts = [...USE_PRESENT_ATTRIBUTES, ...IGNORE_PS_FIGURES, ...expected];
   const timeline = scripts.flatMap((script, at) => [
     { host: 'm1', write: `/tmp/${at}.sh`, content: `${script}\necho end\n` },
     { host: 'm1', run: `bash /tmp/${at}.sh`, expect: { contains: 'end' } },
   ]);
-  const played = await play(
-    { cluster: 'quorate/hdfs-ha', timeline },
-    { executor: 'inline', strictLevel: 4 },
-  );
+  const played = await play({ cluster: 'quorate/hdfs-ha', timeline }, { executor: 'inline' });
 
   const { vacuous, caveats = [] } = played.expectPassed().result;
-  const notes = vacuous.filter(({ rule }) => rule === 'check/script-incomplete:in-step');
+  const notes = vacuous.filter(({ code }) => code === 'check/script-incomplete');
   const noted = scripts.filter((_, at) => notes.some(({ check }) => check.includes(`/${at}.sh`)));
   expect(noted).toEqual(expected);
   expect(caveats.filter(({ text }) => text.includes('Part of /jmx'))).toHaveLength(1);
@@ -97,7 +94,7 @@ test.each([
   ['ps -eo pid,args', 0],
 ])('the run says whether `expect` has read dashes of `%s`', async (run, caveatCount) => {
   const timeline = [{ host: 'm1', run, expect: { contains: 'sshd' } }];
-  const played = await play({ cluster: { hosts: ['m1'] }, timeline }, { strictLevel: 5 });
+  const played = await play({ cluster: { hosts: ['m1'] }, timeline }, { strict: true });
 
   const { caveats = [] } = played.expectPassed().result;
   expect(caveats.filter(({ text }) => text.includes('CPU and memory columns'))).toHaveLength(

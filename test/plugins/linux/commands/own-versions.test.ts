@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { definePlugin } from 'quorate/plugin';
 import { onTestFinished, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const SCRIPT = '#!/bin/bash\necho own "$@"\n';
 const OPTIONS = { executor: 'inline', strict: false } as const;

@@ -1,7 +1,7 @@
 /** `rm` without the permission for all of a tree. The expected outputs are those of coreutils 9.1. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const TREE = 'cd $(mktemp -d); mkdir -p a/b; touch a/f a/b/g; chown -R ann .';
 

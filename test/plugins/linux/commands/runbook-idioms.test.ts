@@ -1,7 +1,7 @@
 /** Idioms of backup, retention and watchdog scripts. The expected outputs are those of Debian 12. */
 
 import { beforeAll, expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const ARCHIVE = 'mkdir -p a/b o; touch a/f a/b/g; tar czf t a';
 

@@ -1,8 +1,8 @@
 /** The text tools refuse what they do not implement, instead of ignoring it. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import { runSimulated } from '../../../../tools/differential/simulated.ts';
+import { play } from '../../../support/play.ts';
 
 const REFUSED = [
   `awk -v IGNORECASE=1 -F AA '{ print $1 }' f`,

@@ -1,7 +1,7 @@
 /** `tail -f LOG | grep WORD`: the lines of an output that never ends are shown as they come. */
 
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 test('grep and head do not wait for the end of tail -f', async () => {
   const timeline = [

@@ -4,8 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { singleQuoted } from '../../../../core/plugin/internal.ts';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 /** The name in the note, a script that gets it, and a similar one that does not. */
 type Case = readonly [name: string, noted: string, portable: string];
@@ -79,7 +78,7 @@ const CALLS: readonly Case[] = [
   ['`zkServer.sh`', 'sh $(which zkServer.sh) status', 'sh -c "zkServer.sh status"'],
 ];
 
-test('only a step that meets a bashism under sh gets a note, which names it and fails level 5', async () => {
+test('only a step that meets a bashism under sh gets a note, which names it and is a doubt', async () => {
   const inSh = (text: string) => `sh -c ${singleQuoted(text)}`;
   const cases = SCRIPTS.map(
     ([name, noted, portable]): Case => [name, inSh(noted), inSh(portable)],
@@ -99,7 +98,7 @@ test('only a step that meets a bashism under sh gets a note, which names it and 
   );
   expect(missed).toEqual([]);
   expect(notes.filter(({ check }) => !check.includes(': noted'))).toEqual([]);
-  expect(new Set(notes.map(failingLevel))).toEqual(new Set([5]));
+  expect(new Set(notes.map(({ effect }) => effect))).toEqual(new Set(['doubts']));
 });
 
 test.skipIf(!existsSync('/bin/dash'))(

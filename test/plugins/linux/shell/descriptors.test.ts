@@ -1,7 +1,7 @@
 /** What the real bash of a test cannot judge: descriptors across hosts and steps, and refusals. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function expectSteps(...steps: object[]): Promise<void> {
   const cluster = { plugins: ['linux'], hosts: ['m1', 'm2'] };

@@ -1,7 +1,7 @@
 /** `RANDOM` and `SECONDS` change however they are read. The expected lines are those of bash 5.2. */
 
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function expectOutput(run: string, expect: string): Promise<void> {
   const timeline = [{ host: 'm1', run, expect }];

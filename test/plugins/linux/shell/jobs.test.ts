@@ -1,14 +1,14 @@
 /** Background jobs and signals. They depend on time, so the real bash of a test cannot judge them. */
 
 import { test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 function playScript(script: string, stdout: string) {
   const run = `useradd u; sudo -u u bash -c '${script}' 2> /dev/null`;
   const timeline = [{ host: 'm1', run, expect: stdout }];
   return play(
     { cluster: { plugins: ['linux'], hosts: ['m1'] }, timeline },
-    { executor: 'inline', strictLevel: 5 },
+    { executor: 'inline', strict: true },
   );
 }
 

@@ -1,7 +1,7 @@
 /** What a process inherits beside its variables: locked descriptors, the umask and limits. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const cluster = { plugins: ['linux'], hosts: ['m1'] };
 const PROBE = 'flock -n lock echo free || echo held';
@@ -37,12 +37,11 @@ test('limits are inherited, and only root raises a hard one', () =>
   ));
 
 test.each([
-  ['ulimit -n 64', 4, true],
-  ['ulimit -n 64', 5, false],
-  ['ulimit -n 65536 -c 0', 5, true],
-] as const)('`%s` at level %i passes: %s', async (setting, strictLevel, passes) => {
+  ['ulimit -n 64', false],
+  ['ulimit -n 65536 -c 0', true],
+] as const)('`%s` passes: %s', async (setting, passes) => {
   const timeline = [{ host: 'm1', run: `${setting}; echo set`, expect: 'set' }];
-  const run = await play({ cluster, timeline }, { executor: 'inline', strictLevel });
+  const run = await play({ cluster, timeline }, { executor: 'inline', strict: true });
 
   if (passes) run.expectPassed();
   else expect(() => run.expectPassed()).toThrow('`ulimit -n 64` is not enforced');

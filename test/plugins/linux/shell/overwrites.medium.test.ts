@@ -1,8 +1,7 @@
 /** The note for a parallel branch whose shell variable another branch has overwritten. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const run = (command: string) => ({ host: 'c1', run: command.replaceAll('HOST', '${{ h }}') });
 const steps = (...commands: string[]) => ({
@@ -44,9 +43,9 @@ test.each(
       parallel(run(`x=stop; ${POLL}`), steps('true', 'x=go')),
     ],
   }),
-)('an overwritten variable that is read in %s fails level 4', async (_, timeline) => {
+)('an overwritten variable that is read in %s is a doubt', async (_, timeline) => {
   const notes = await notesOf(timeline);
-  expect(notes.map(failingLevel)).toEqual([4]);
+  expect(notes.map(({ effect }) => effect)).toEqual(['doubts']);
   expect(notes[0]!.why).toContain('`x` on c1');
   expect(notes[0]!.at?.line).toBeGreaterThan(2);
 });

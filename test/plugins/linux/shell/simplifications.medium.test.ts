@@ -1,8 +1,7 @@
-/** Where a real host may answer differently, the step gets a note of level 5. Its harmless neighbour gets none. */
+/** Where a real host may answer differently, the step gets a doubting note. Its harmless neighbour gets none. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const script = (firstLine: string) => `printf '#!${firstLine}\\ntrue\\n' > s; chmod +x s; sudo ./s`;
 
@@ -76,7 +75,7 @@ test.each([
   run.expectPassed();
   const notes = run.result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
   expect(new Set(notes.map(({ check }) => check))).toEqual(new Set([`run: ${noted}`]));
-  expect(Math.min(...notes.map(failingLevel))).toBe(5);
+  expect(notes.map(({ effect }) => effect)).toContain('doubts');
 });
 
 test('tools other than `hdfs dfs` name webhdfs: as not modelled', async () => {

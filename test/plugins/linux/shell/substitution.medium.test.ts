@@ -1,7 +1,7 @@
 /** `<(…)` runs beside its reader. The expected outputs are those of bash 5.2. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const cluster = { plugins: ['linux'], hosts: ['m1'] };
 const LOG = ': > log; (sleep 1; echo a >> log; sleep 2; echo b >> log) &';
@@ -36,7 +36,7 @@ test.each([
   ['head -1 <(while echo a; do sleep 1; done); sleep 3; pgrep -c sleep; true', 'a\n0', 4],
 ])('`%s` prints %j within %i s, and gets no note', async (run, stdout, seconds) => {
   const timeline = [{ host: 'm1', run, expect: { stdout, took: `at most ${seconds}s` } }];
-  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+  (await play({ cluster, timeline }, { executor: 'inline', strict: true })).expectPassed();
 });
 
 test.each([
@@ -47,7 +47,7 @@ test.each([
   `F=<(printf 1; sleep 1; echo 2) bash -c 'jq . $F'`,
 ])('a program that reads its file at once gets all of it: `%s`', async (run) => {
   const timeline = [{ host: 'm1', run, expect: '12' }];
-  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 4 })).expectPassed();
+  (await play({ cluster, timeline }, { executor: 'inline' })).expectPassed();
 });
 
 test.each([
@@ -57,11 +57,11 @@ test.each([
   'timeout 2 grep a <(tail -f log) | cat',
   'grep -m1 -A1 a <(tail -f log)',
   'cat <(echo a; sleep 3) | timeout 1 grep -q a',
-])('`%s` depends on when a filter prints, and fails level 5', async (run) => {
+])('`%s` depends on when a filter prints, and is in doubt', async (run) => {
   const timeline = [
     { host: 'm1', run: `echo a > log; ${run}; echo end`, expect: { contains: 'end' } },
   ];
-  const { result } = await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 });
+  const { result } = await play({ cluster, timeline }, { executor: 'inline', strict: true });
   expect(result.failure?.message).toContain('`<(…)`');
 });
 
@@ -74,7 +74,7 @@ test('the timeline goes on while a named terminal follows a log', async () => {
     },
     { host: 'm1', run: 'echo seen >> log; sleep 2; ls seen', expect: 'seen' },
   ];
-  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 4 })).expectPassed();
+  (await play({ cluster, timeline }, { executor: 'inline', strict: true })).expectPassed();
 });
 
 test.each([
@@ -90,7 +90,7 @@ test.each([
       { host: 'm1', terminal: 'a', type: '^C' },
       { host: 'm1', run: 'sleep 1; pgrep -c tail; true', expect: '0' },
     ];
-    (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+    (await play({ cluster, timeline }, { executor: 'inline', strict: true })).expectPassed();
   }
 });
 

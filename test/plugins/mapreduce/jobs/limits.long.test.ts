@@ -1,7 +1,7 @@
 /** Where a real cluster breaks by memory, slow input or damaged files, a run breaks too or has a note. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function notesOf(...commands: string[]): Promise<string[]> {
   const played = await play({

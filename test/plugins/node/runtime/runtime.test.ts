@@ -3,7 +3,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 import { NO_LINUX } from '../../../support/system.ts';
 import { expectSameAsNode, printed, project, runScript, scenarioOf } from '../support.ts';
 

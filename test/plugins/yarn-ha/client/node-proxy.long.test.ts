@@ -1,7 +1,7 @@
 /** The limits of calls to a NodeManager are checked when the first call is made. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 test.each(['max-wait-ms', 'retry-interval-ms'])('no job starts if %s is 0', async (name) => {
   const key = `yarn.client.nodemanager-connect.${name}`;

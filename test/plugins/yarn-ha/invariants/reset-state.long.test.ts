@@ -1,7 +1,7 @@
 /** Invariants follow an operator who wipes a JournalNode or moves the state store. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function expectPass(cluster: string, timeline: object[]): Promise<void> {
   (await play({ cluster, timeline }, { executor: 'inline' })).expectPassed();

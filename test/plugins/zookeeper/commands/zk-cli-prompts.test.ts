@@ -1,7 +1,7 @@
 /** `zkCli.sh` omits the prompts for piped commands, and says so if a script reads its output. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 async function caveatsOf(...commands: string[]): Promise<string[]> {
   const cluster = { hosts: { m1: { roles: ['QuorumPeerMain'] } } };
@@ -10,7 +10,7 @@ async function caveatsOf(...commands: string[]): Promise<string[]> {
     run,
     expect: { contains: '[zookeeper]' },
   }));
-  const run = await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 });
+  const run = await play({ cluster, timeline }, { executor: 'inline', strict: true });
   run.expectPassed();
   return (run.result.caveats ?? []).map(({ name }) => name);
 }
@@ -19,7 +19,7 @@ test.each([
   'echo ls / | zkCli.sh | tail -1',
   'echo "$(echo ls / | zkCli.sh)"',
   'echo ls / | zkCli.sh >out; tail -1 out',
-])('`%s` gets a caveat that fails no strict level', async (command) => {
+])('`%s` gets a caveat that only informs', async (command) => {
   expect(await caveatsOf(command)).toEqual(['The prompt of `zkCli.sh` for piped commands']);
 });
 

@@ -2,13 +2,13 @@
 
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../../features/test-api/index.ts';
 import {
   describeExpiry,
   failedByExpiry,
   readSessions,
   worstSessions,
 } from '../../../../features/trials/sessions.ts';
+import { play } from '../../../support/play.ts';
 
 async function cutOffFor(time: string, ending: readonly object[] = [{ wait: 'cut' }]) {
   const { result } = await play({

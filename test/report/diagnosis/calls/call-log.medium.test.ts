@@ -5,7 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
 import { foldCalls } from '../../../../core/trace/calls/fold.ts';
 import { withLatestCalls } from '../../../../core/trace/calls/read-log.ts';
-import { type LoggedCall, play } from '../../../../features/test-api/index.ts';
+import type { LoggedCall } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const FILE = 'test/fixtures/calls/pair.ts';
 const cluster = {

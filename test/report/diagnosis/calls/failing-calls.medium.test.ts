@@ -2,9 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type PlayedRun, play } from '../../../../features/test-api/index.ts';
+import type { PlayedRun } from '../../../../features/test-api/index.ts';
 import { drawShortFailure } from '../../../../report/failure/short-failure.ts';
 import { styleFor } from '../../../../report/text/style.ts';
+import { play } from '../../../support/play.ts';
 import { shell } from '../../../support/shell-session.ts';
 
 const FILE = 'test/fixtures/calls/team.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
 import { connectRpc, RpcError, serveRpc } from '../../../../core/plugin/rpc.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const TOKEN = ['Made', 'Up', 4711].join('');
 

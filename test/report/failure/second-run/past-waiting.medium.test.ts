@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import { play } from '../../../../features/test-api/index.ts';
 import { isPastWaiting } from '../../../../report/failure/second-run/past-waiting.ts';
+import { play } from '../../../support/play.ts';
 
 const KILL = '{ fault: kill, process: QuorumPeerMain, host: m2 }';
 const WHOLE = '{ expect: { cluster: whole } }';

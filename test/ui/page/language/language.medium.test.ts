@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { msg } from '../../../../core/base/errors/message.ts';
 import { ERRORS } from '../../../../core/base/errors/table.ts';
 import { describeNodeKind, problem } from '../../../../core/plugin/values/problem.ts';
-import { WARNINGS_AND_NOTES } from '../../../../core/rules/levels.ts';
+import { WARNINGS_AND_NOTES } from '../../../../core/rules/catalogue.ts';
 import { LESSON_LEVELS } from '../../../../report/web/embedded.ts';
 import { language, t, translate, translateField } from '../../../../ui/page/language/language.ts';
 import { ERRORS as CHINESE_ERRORS } from '../../../../ui/page/language/zh/errors.ts';

@@ -94,7 +94,6 @@ export async function trySingleFault(
 ): Promise<SingleFaultResult> {
   const run = await play(writeInto(folder, `${name}.yaml`, scenario), {
     executor: 'inline',
-    strictLevel: 5,
   });
   if (!run.failure) return { kind: 'passed' };
 

@@ -572,16 +572,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/only-reads': [
     '`{measure}` 只统计到了读操作，因此不能说明 `{workload}` 可以写入',
-    '请改为检查 `{workload}.acknowledged-writes`。如果只要求读操作可用，请用该检查的 `without` 关闭这条提示。',
+    '请改为检查 `{workload}.acknowledged-writes`。如果只要求读操作可用，请用 `without` 豁免这条提示。',
   ],
-  'check/not-verified': [
-    '无法证实它：{why}',
-    '请解决上述原因，或在集群中用 `without` 接受这条提示。',
-  ],
-  'check/known-bug': [
-    '{bug}',
-    '请避开这个缺陷，或在 `software` 中选择已修复它的版本，或在集群中用 `without` 接受这条提示。',
-  ],
+  'check/not-verified': ['无法证实它：{why}', '请解决上述原因，或用 `without` 豁免这条提示。'],
+  'check/known-bug': ['{bug}', '请避开这个缺陷，或在 `software` 中选择已修复它的版本。'],
   'check/unconfirmed-release': [
     '{releases} 的模拟从未与真实软件对比过；本次运行通过，真实软件仍可能失败',
     '请用 `quorate compare` 检验该场景。若接受这一风险，请在集群中添加 `accepted-releases: [{entries}]`。',
@@ -603,6 +597,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   'check/unused-matrix': [
     '没有任何地方使用 `matrix.{name}`，所以它的各个取值运行的是同一个测试',
     '请在需要该值的地方写 `{meant}`，或把它从矩阵中删除。',
+  ],
+  'check/unused-waiver': [
+    '没有任何提示用到对 `{name}` 的豁免',
+    '请删除它，以免它掩盖以后出现的提示。',
   ],
   'check/unused-param': [
     '没有任何地方使用参数 `{name}`，所以它的值不起作用',
@@ -638,7 +636,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/workload-failed': [
     '它在 {host} 上以退出码 {code} 结束，只完成了一部分工作',
-    '请用 `--trace` 查看它的错误。如果它本该放弃，请在集群的 `without` 中关闭这条提示。',
+    '请用 `--trace` 查看它的错误。如果它本该放弃，请用 `without` 豁免这条提示。',
   ],
   'check/unread-server': [
     '{server} 上的数据未经校验，因为对它的最终读取以此结束：{why}',
@@ -650,19 +648,19 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/dead-server-answered': [
     '发往 {server} 的请求在 {time} 成功，而当时该服务器已终止或暂停',
-    '请让每个操作只访问指定给它的服务器，否则最终读取可能漏掉某个副本。如果客户端本应自动切换，请把 `check/dead-server-answered` 写入集群的 `without`。',
+    '请让每个操作只访问指定给它的服务器，否则最终读取可能漏掉某个副本。如果客户端本应自动切换，请用 `without` 豁免这条提示。',
   ],
   'check/no-write-after-fault': [
     '{time} 的最后一次故障或恢复之后没有写入得到确认（尝试了 {attempts} 次），因此历史不能说明服务已恢复',
-    '请给最后一步加上 `as: back`，并添加 `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`。如果写入本不应恢复，请把 `check/no-write-after-fault` 写入集群的 `without`。',
+    '请给最后一步加上 `as: back`，并添加 `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`。如果写入本不应恢复，请用 `without` 豁免这条提示。',
   ],
   'check/server-not-back': [
     '{server} 在故障前能应答读取，现在也在运行，但对它的最终读取以此结束：{why}',
-    '请查看它的日志。如果它只是需要更多时间，请在时间线结束前等待它。如果它本应停止服务，请把 `check/server-not-back` 写入集群的 `without`。',
+    '请查看它的日志。如果它只是需要更多时间，请在时间线结束前等待它。如果它本应停止服务，请用 `without` 豁免这条提示。',
   ],
   'check/no-write-during-fault': [
     '{time} 之后没有写入得到确认（尝试了 {attempts} 次），且有故障始终未恢复，因此历史不能说明发生了故障转移',
-    '如果服务应能承受该故障，请给最后一步加上 `as: back`，并添加 `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`。否则请恢复该故障，或把 `check/no-write-during-fault` 写入集群的 `without`。',
+    '如果服务应能承受该故障，请给最后一步加上 `as: back`，并添加 `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`。否则请恢复该故障，或用 `without` 豁免这条提示。',
   ],
   'check/unexplained-refusal': [
     '{server} 正在运行，但可能尚未恢复，因为对它的最终读取以此结束：{why}',
@@ -785,11 +783,11 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/script-incomplete': [
     '它的脚本需要 `{name}`，而模拟主机上没有，因此真实脚本的结果可能不同',
-    '请在主机上用 shell 脚本或插件命令提供它。如果结果无关紧要，可在集群的 `without` 中关闭此提示。',
+    '请在主机上用 shell 脚本或插件命令提供它。如果结果无关紧要，可用 `without` 豁免这条提示。',
   ],
   'check/host-list-misread': [
     '{path} 的读取结果可能与本意不同：{mistake}',
-    '请修正该列表：Hadoop 不会为此报错。如果是有意为之，可在集群的 `without` 中关闭此提示。',
+    '请修正该列表：Hadoop 不会为此报错。如果是有意为之，可用 `without` 豁免这条提示。',
   ],
   'check/harm-pending': [
     '运行在该作业生效之前就结束了：{harm}',

@@ -2,7 +2,7 @@
 
 import { test } from 'vitest';
 import { definePlugin, type System } from '../../../../../core/plugin/index.ts';
-import { play } from '../../../../../features/test-api/index.ts';
+import { play } from '../../../../support/play.ts';
 
 const CALLS: Record<string, (sys: System) => unknown> = {
   listen: (sys) => sys.net.listen(7000, () => {}),

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { System } from '../../../../../core/simulator/host/system.ts';
-import { play } from '../../../../../features/test-api/index.ts';
+import { play } from '../../../../support/play.ts';
 import { program } from '../../../../support/programs.ts';
 import { simulate } from '../../../../support/simulate.ts';
 

@@ -1,7 +1,6 @@
 /** The note on a `torn` power failure that tears nothing. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../../core/rules/levels.ts';
 import { loadScenarios } from '../../../../../core/scenario/load-scenarios.ts';
 import { INLINE, play } from '../../../../support/ways.ts';
 
@@ -33,7 +32,7 @@ test.each([
     notes: [{ why: expect.stringContaining(reason), at: { line: 5 } }],
     tears,
   });
-  expect(failingLevel(run.notes[0]!)).toBe(Infinity);
+  expect(run.notes[0]!.effect).toBe(Infinity);
 });
 
 test('a step that tears a write on one of its hosts gets no note', async () => {

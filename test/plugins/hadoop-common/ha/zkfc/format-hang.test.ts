@@ -1,7 +1,7 @@
 /** The note that a forced `zkfc -formatZK` can hang on the real software. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../../features/test-api/index.ts';
+import { play } from '../../../../support/play.ts';
 
 test.each([
   ['3.3.6', 1, []],

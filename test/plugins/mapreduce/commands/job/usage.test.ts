@@ -1,7 +1,7 @@
 /** Calls of `yarn jar` that start no job. Texts and exit codes are those of Hadoop 3.3.6. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../../features/test-api/index.ts';
+import { play } from '../../../../support/play.ts';
 
 const FOLDER = '/root/hadoop-3.3.6/share/hadoop';
 const E = `${FOLDER}/mapreduce/hadoop-mapreduce-examples-3.3.6.jar`;

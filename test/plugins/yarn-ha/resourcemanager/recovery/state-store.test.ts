@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { play } from '../../../../../features/test-api/index.ts';
+import { play } from '../../../../support/play.ts';
 
 test.each([
   ['has a note', '1s', ['yarn.dispatcher.drain-events.timeout']],

@@ -1,8 +1,7 @@
-/** Scenarios that passed with the release that introduced level 4. They still pass there, with a note that fails level 5. */
+/** Scenarios whose steps all succeed, and whose claim is false or unproved for a reason that is easy to miss. */
 
 import { expect, test } from 'vitest';
-import type { StrictLevel } from '../../../../core/rules/levels.ts';
-import { play } from '../../../../features/test-api/index.ts';
+import { play } from '../../../support/play.ts';
 
 const ZK = 'QuorumPeerMain';
 const ENSEMBLE = { extends: 'quorate/zookeeper', hosts: { x1: {}, x2: {} } };
@@ -24,20 +23,20 @@ const SMALL_LOGS = {
   workloads: { users: { ...counters, every: '100ms' } },
 };
 
-const DID_NOT_LAST = 'check/did-not-last:fewer-excuses';
-const FALSE_LATER = 'check/false-later:fewer-excuses';
+const DID_NOT_LAST = 'check/did-not-last';
+const FALSE_LATER = 'check/false-later';
 
 const CASES: Record<string, readonly [rule: string, scenario: object]> = {
   'a missing optional tool': [
-    'check/script-incomplete:in-step',
+    'check/script-incomplete',
     { timeline: [{ host: 'm1', run: 'ncat -z m2 2181 || nc -z m2 2181' }] },
   ],
   'an option without effect': [
-    'check/misplaced-option:in-step',
+    'check/misplaced-option',
     { timeline: [{ ...CUT, from: 'f' }, soon({ not: follows })] },
   ],
   'the result of one of several hosts': [
-    'check/some-hosts:in-result',
+    'check/some-hosts',
     {
       timeline: [
         { host: ['m1', 'm2'], run: 'hostname', as: 'names' },
@@ -46,7 +45,7 @@ const CASES: Record<string, readonly [rule: string, scenario: object]> = {
     },
   ],
   'losses that nothing counts': [
-    'check/no-operations:not-counted',
+    'check/no-operations',
     {
       without: { invariant: 'zookeeper/agreement', because: 'a test' },
       workloads: { users: { workload: 'zookeeper/sessions', host: 'c1' } },
@@ -149,33 +148,20 @@ const CASES: Record<string, readonly [rule: string, scenario: object]> = {
   ],
 };
 
-async function run(scenario: object, strictLevel: StrictLevel) {
+async function run(scenario: object, strict = true) {
   const names = { f: `any follower ${ZK}`, boss: `leader ${ZK}` };
   const whole = { cluster: ENSEMBLE, uptime: '0s', let: names, ...scenario };
-  return (await play(whole, { strictLevel })).result;
+  return (await play(whole, { strict })).result;
 }
 
 test.each(Object.entries(CASES))('%s', async (_, [rule, scenario]) => {
-  const frozen = await run(scenario, 4);
-  expect(frozen.failure?.message).toBeUndefined();
-  expect(frozen.vacuous.map((note) => note.rule)).toContain(rule);
-
-  const { failure } = await run(scenario, 5);
-  expect(failure).toMatchObject({ by: rule.split(':')[0], message: expect.stringContaining(rule) });
-});
-
-test('an excused round of a loop does not hide one that level 4 rejects', async () => {
-  const round = [KILL, { expect: gone }, { wait: '20s' }];
-  const timeline = [DELAY, { repeat: 2, steps: round }];
-
-  const { failure } = await run({ cluster: RESTARTING, timeline }, 4);
-  expect(failure?.message).toContain('check/did-not-last:');
-  expect(failure?.message).not.toContain(DID_NOT_LAST);
+  expect((await run(scenario, false)).failure?.message).toBeUndefined();
+  expect((await run(scenario)).failure?.by).toBe(rule);
 });
 
 test('a fault that is injected after a check does not excuse it by expiring', async () => {
   const timeline = [KILL, { expect: gone }, DELAY, { wait: '20s' }];
-  expect((await run({ cluster: RESTARTING, timeline }, 4)).failure?.by).toBe('check/did-not-last');
+  expect((await run({ cluster: RESTARTING, timeline })).failure?.by).toBe('check/did-not-last');
 });
 
 test('a change long after its step does not excuse a check with `since` that had lapsed', async () => {
@@ -187,7 +173,7 @@ test('a change long after its step does not excuse a check with `since` that had
     DELAY,
     { wait: '2s' },
   ];
-  expect((await run({ timeline }, 4)).failure?.by).toBe('check/did-not-last');
+  expect((await run({ timeline })).failure?.by).toBe('check/did-not-last');
 });
 
 test('the step of a check is not the later step that waits for its end', async () => {
@@ -195,33 +181,13 @@ test('the step of a check is not the later step that waits for its end', async (
     inBackground('x1', 'sleep 1; touch /flag; sleep 0.005; rm /flag'),
     soon({ file: '/flag', host: 'x1' }),
   ];
-  expect((await run({ timeline }, 4)).failure?.by).toBe('check/did-not-last');
+  expect((await run({ timeline })).failure?.by).toBe('check/did-not-last');
 });
 
-test('a warning under the `without` of a scenario is sent to the cluster', async () => {
-  const without = { warning: 'check/did-not-last', because: 'it may end' };
-  const refusal = await run({ without, timeline: [KILL] }, 5).catch(String);
-
-  expect(refusal).toContain('under `cluster`');
-  expect(refusal).not.toContain('zookeeper/agreement');
-});
-
-test('losses of a workload without operations fail level 1', async () => {
-  const [, scenario] = CASES['losses that nothing counts']!;
-  const { failure } = await run({ ...scenario, timeline: [{ wait: '0s' }] }, 1);
-  expect(failure?.by).toBe('check/no-operations');
-});
-
-test('an excuse of the frozen levels dismisses no note at level 5', async () => {
+test('a waiver of one note dismisses no other', async () => {
   const without = { warning: 'check/false-later', because: 'a test' };
   const cluster = { ...SMALL_LOGS.cluster, without };
   const timeline = [FILL_DISK, { expect: follows }];
 
-  expect((await run({ ...SMALL_LOGS, cluster, timeline }, 5)).failure?.by).toBe('check/too-soon');
-});
-
-test('`without` names the code of a rule that is pasted from a note', async () => {
-  const without = { warning: DID_NOT_LAST, because: 'it may end' };
-  const scenario = { timeline: [{ expect: { ...running, without } }] };
-  await expect(run(scenario, 5)).rejects.toThrow('write `check/did-not-last`');
+  expect((await run({ ...SMALL_LOGS, cluster, timeline })).failure?.by).toBe('check/too-soon');
 });

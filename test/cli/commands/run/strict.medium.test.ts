@@ -1,0 +1,134 @@
+/** How flags, the environment and the configuration select strict mode, and how each reporter shows the three verdicts. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { play } from '../../../../features/test-api/index.ts';
+import { quorate } from '../../../support/cli.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
+
+const scenario = (timeline: string) => `cluster: { hosts: [m1, m2] }\ntimeline: ${timeline}\n`;
+const WAIVER = 'without: { warning: check/script-incomplete, because: psql is optional }';
+
+const UNPROVED = scenario('[{ host: m1, run: psql || true }]');
+const WAIVED = scenario(`[{ host: m1, run: psql || true, ${WAIVER} }]`);
+const FALSE = scenario('[{ host: m1, run: hostname, expect: m2 }]');
+
+function project(text: string, config = '') {
+  const folder = scratchDirectory();
+  writeFileSync(join(folder, 's.yaml'), text);
+  writeFileSync(join(folder, 'quorate.config.yaml'), `executor: inline\n${config}\n`);
+  return {
+    run: (flags: string[] = [], env = {}) => quorate(['run', 's.yaml', ...flags], env, folder),
+    read: (file: string) => readFileSync(join(folder, file), 'utf8'),
+    folder,
+  };
+}
+
+test.each<[string[], string | undefined, string, string]>([
+  [[], undefined, '', 'UNKNOWN'],
+  [['--strict'], undefined, 'strict: false', 'UNKNOWN'],
+  [['--strict-level', '1'], undefined, 'strict: false', 'UNKNOWN'],
+  [[], '2', 'strict: false', 'UNKNOWN'],
+  [[], undefined, 'strictLevel: 1', 'UNKNOWN'],
+  [['--no-strict'], '2', 'strictLevel: 5', 'PASS, not strict'],
+  [[], undefined, 'strictLevel: 2\nstrict: false', 'PASS, not strict'],
+])('flags %j, level %s and configuration %j give %s', async (flags, level, config, verdict) => {
+  const { code, stdout } = await project(UNPROVED, config).run(flags, {
+    QUORATE_STRICT_LEVEL: level,
+  });
+  expect(stdout).toContain(` ${verdict}  `);
+  expect(code).toBe(verdict === 'UNKNOWN' ? 1 : 0);
+});
+
+test('a level that never existed is an input error', async () => {
+  expect((await project(UNPROVED).run(['--strict-level', '6'])).code).toBe(2);
+  expect((await project(UNPROVED, 'strictLevel: 0').run()).code).toBe(2);
+});
+
+test('`play` is strict unless it is told otherwise', async () => {
+  expect(await play(UNPROVED)).toMatchObject({ passed: false, verdict: 'unknown' });
+  expect(await play(UNPROVED, { strictLevel: 1 })).toMatchObject({ verdict: 'unknown' });
+  expect(await play(UNPROVED, { strict: false })).toMatchObject({ passed: true, verdict: 'pass' });
+  expect(await play(FALSE)).toMatchObject({ passed: false, verdict: 'fail' });
+});
+
+test('a scenario in a test may leave its assertions to the test, but a file may not', async () => {
+  const text = scenario('[{ fault: power-off, host: m1 }]');
+  expect((await play(text)).verdict).toBe('pass');
+  expect((await play('s.yaml', { folder: project(text).folder })).verdict).toBe('unknown');
+});
+
+test('a doubt does not satisfy `fails`', async () => {
+  const doubted = scenario('[{ host: m1, run: psql || true, as: query }]');
+  expect((await project(`${doubted}fails: { by: query }\n`).run()).code).toBe(1);
+
+  const { code, stdout } = await project(`${doubted}fails: { by: check/script-incomplete }\n`).run();
+  expect(code, stdout).toBe(2);
+});
+
+describe('the reporters', () => {
+  const FILES = ['json=r.json', 'junit=r.xml', 'tap=r.tap'].flatMap((to) => ['--reporter', to]);
+
+  test('show UNKNOWN as a failure, with the change that would settle it', async () => {
+    const { run, read } = project(UNPROVED);
+    const { code } = await run(FILES);
+    const report = JSON.parse(read('r.json'));
+
+    expect(code).toBe(1);
+    expect(report).toMatchObject({ passed: false, scenarios: [{ verdict: 'unknown' }] });
+    expect(read('r.xml')).toMatch(/<failure [^>]*type="unknown"/);
+    expect(read('r.tap')).toMatch(/^not ok 1/m);
+    for (const file of ['r.json', 'r.xml', 'r.tap']) expect(read(file)).toContain('absent-programs');
+    expect(read('r.xml') + read('r.tap')).not.toMatch(/<skipped|# SKIP/);
+  });
+
+  test('show a waiver with its reason', async () => {
+    const { run, read } = project(WAIVED);
+    const { code, stdout } = await run([...FILES, '--reporter', 'pretty']);
+
+    expect(code).toBe(0);
+    expect(stdout).toContain(' PASS, 1 waived  ');
+    expect(JSON.parse(read('r.json')).scenarios[0].waived).toMatchObject([
+      { code: 'check/script-incomplete', because: 'psql is optional' },
+    ]);
+  });
+});
+
+describe('a waiver', () => {
+  test('on a step does not cover another step', async () => {
+    const text = scenario(`[{ host: m1, run: psql || true, ${WAIVER} }, { host: m2, run: psql || true }]`);
+    expect((await play(text)).verdict).toBe('unknown');
+  });
+
+  test('on the scenario covers all steps', async () => {
+    expect((await play(`${UNPROVED}${WAIVER}\n`)).verdict).toBe('pass');
+  });
+
+  test('that nothing needs gets a warning', async () => {
+    const { code, stdout } = await project(scenario(`[{ host: m1, run: id, ${WAIVER} }]`)).run();
+    expect(stdout).toContain('nothing needed the waiver of `check/script-incomplete`');
+    expect(code).toBe(0);
+  });
+});
+
+test('merged shards are as strict as they were run', async () => {
+  const text = `${scenario('[{ host: m1, run: id }]')}whenever: { when: { event: process/started, program: uname }, then: { count: all, is: 2 }, within: 1s }\n`;
+  const { run, folder } = project(text, 'seeds: 1..2\njobs: 1');
+  const merged = async (...flags: string[]) => {
+    expect((await run(['--shard', '1/1', '--reporter', 'json=a.json', ...flags])).code).toBe(0);
+    return (await quorate(['merge-reports', 'a.json'], {}, folder)).code;
+  };
+  expect(await merged()).toBe(1);
+  expect(await merged('--no-strict')).toBe(0);
+});
+
+test('the replay command omits the line if running up to it could leave a job pending', async () => {
+  const { run, folder } = project(`cluster: { hosts: [m1] }
+timeline:
+  - { host: m1, run: "(sleep 9; reboot) &" }
+  - { wait: 1s }
+`);
+  expect((await quorate(['run', 's.yaml:3'], {}, folder)).code).toBe(0);
+  expect((await run()).stdout).toContain('run s.yaml --seed 1');
+});
