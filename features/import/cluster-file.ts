@@ -106,7 +106,7 @@ export function formatAcceptedReleases(releases: readonly UnconfirmedRelease[] =
   if (releases.length === 0) return '';
   const explanation = comment(
     'The simulation of these releases was never compared with the real software, which may fail where a run passes. ' +
-      'This line accepts that risk; without it, simulated runs fail at strict level 5. ' +
+      'This line accepts that risk; without it, simulated runs are UNKNOWN. ' +
       '`npx quorate compare` checks a scenario on the real software.',
   );
   return `${explanation}accepted-releases: ${flowYaml(releases.map(acceptanceOf))}\n`;

@@ -14,7 +14,7 @@ function run(text: string) {
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, 'scenario.yaml');
   writeFileSync(file, text);
-  return quorate(['run', file, '--strict']);
+  return quorate(['run', file]);
 }
 
 test.each(scenarios)('scenario %# passes', async (text) => {

@@ -12,7 +12,7 @@ import { blocksOf, playPage } from './pages.ts';
 const lacksRedis = missing('redis-server', 'redis-server', '--version') !== undefined;
 
 const TUTORIAL = 'docs/services.md';
-/** On a busy machine, this note would leave the run unknown. */
+/** On a busy machine, this note would make the run unknown. */
 const TOLERATE_LAG = 'without: { warning: check/machine-too-slow, because: other tests run too }\n';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-services-'));

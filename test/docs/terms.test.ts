@@ -10,7 +10,6 @@ const RETIRED_TERMS: Readonly<Record<string, RegExp>> = {
   property: /\bconfiguration keys?\b/i,
   metric: /\b(an?|the|each|custom|built-in) measures?\b/i,
   note: /\bcaveats?\b/i,
-  assumption: /\b(a doubt|doubts)\b/i,
   shipped: /\bbundled (scenario|cluster)/i,
   'steps file': /\bfiles? of steps\b/i,
   'exit status': /\bexit codes?\b/i,

@@ -1,4 +1,4 @@
-/** `npm run generate`: writes the lists of the strict rules, and then the docs. With `--check`, it fails if a file is stale. */
+/** `npm run generate`: writes the lists of the rules, and then the docs. With `--check`, it fails if a file is stale. */
 
 import { spawnSync } from 'node:child_process';
 import { buildIfChanged, CODE } from '../build/stages.mjs';

@@ -1,4 +1,4 @@
-/** Finds the modules of the strict rules, and writes what is derived from them: each directory's index, and the catalogue. */
+/** Finds the modules of the rules, and writes what is derived from them: each directory's index, and the catalogue. */
 
 import { readFileSync } from 'node:fs';
 import { basename, relative, resolve } from 'node:path';
