@@ -116,7 +116,7 @@ function configuration(options: readonly Option[]): string {
     },
   );
   const deciding = Object.entries(CONFIG_KEYS).flatMap(([key, { decides, isUnlisted }]) =>
-    decides && !isUnlisted && key !== 'strict' ? key : [],
+    decides && !isUnlisted ? key : [],
   );
   return `## Configuration
 

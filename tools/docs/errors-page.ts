@@ -12,8 +12,8 @@ const STOCK_ADVICE: readonly RegExp[] = [
   /^(?:Remove|Add|Keep|Rename|Check|Correct|Close|Start|Use (?:another|one|a smaller))(?: \w+){1,3}\.$/,
 ];
 
-/** A closing sentence that only says how to turn the note off, which the page says once. */
-const HOW_TO_TURN_OFF = / If [^.,]+, (?:turn this note off|put `[^`]+` under|say so under)[^.]+\.$/;
+/** A closing sentence that only says how to waive the note, which the page says once. */
+const HOW_TO_WAIVE = / If [^.,]+, (?:waive this note|put `[^`]+` under|say so under)[^.]+\.$/;
 
 const AREAS: Readonly<Record<string, string>> = {
   'command-line': 'The command line',
@@ -59,18 +59,18 @@ function warnings(): string {
     .map(([code, { message, hint }]) => [
       `\`${code}\``,
       message,
-      STOCK_ADVICE.some((stock) => stock.test(hint)) ? '' : hint.replace(HOW_TO_TURN_OFF, ''),
+      STOCK_ADVICE.some((stock) => stock.test(hint)) ? '' : hint.replace(HOW_TO_WAIVE, ''),
     ]);
 
   return `## Warnings
 
-Warnings do not change the exit status, except that \`cluster/no-daemon\` and \`cluster/added-voter\` can fail a strict run. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
+Warnings do not change the exit status, except that \`cluster/no-daemon\` and \`cluster/added-voter\` can make a run UNKNOWN. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
 
 ${table(['Code', 'Message'], warningRows)}
 
 ### Notes
 
-In these messages, "it" is the step, check or program that the note is about. Most notes [fail a strict run](language.md#notes-and-strict-mode). If the behaviour is intended, you can usually turn the note off with \`without\`.
+In these messages, "it" is the step, check or program that the note is about. Most notes [decide the verdict](../guide.md#6-read-the-verdict). If a doubt does not apply, waive it with \`without\`.
 
 ${table(['Code', 'Message', 'What to do'], noteRows)}
 `;
@@ -78,7 +78,7 @@ ${table(['Code', 'Message', 'What to do'], noteRows)}
 
 const HEAD = `# Errors
 
-<!-- Generated from core/base/errors/ and the strict rules by \`npm run generate\`; do not edit. -->
+<!-- Generated from core/base/errors/ and the rules by \`npm run generate\`; do not edit. -->
 
 Every error message has a code. Words in braces are replaced by names or values. The exit status is 2, for
 invalid input, unless the row says 3, for an internal error or a limit. A check or invariant that
