@@ -1,4 +1,4 @@
-/** The scenarios of the cheat sheet pass as printed. */
+/** The scenarios of the cheat sheet pass as printed, at the strict level that `quorate init` configures. */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ function run(text: string) {
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, 'scenario.yaml');
   writeFileSync(file, text);
-  return quorate(['run', file]);
+  return quorate(['run', file, '--strict']);
 }
 
 test.each(scenarios)('scenario %# passes', async (text) => {

@@ -29,6 +29,8 @@ export interface Playing {
    * are the words. Times that matter are bounds in the scenarios of the page.
    */
   readonly ignoring?: 'times';
+  /** The test has waived `check/machine-too-slow`, which shows in the output if the machine stalls. */
+  readonly hasStallWaiver?: boolean;
   readonly environment?: Readonly<Record<string, string>>;
   /** Calls each plain `quorate run` in the process of the test, with hosts inline, which is much cheaper. */
   readonly runsInProcess?: boolean;
@@ -65,7 +67,8 @@ function edited(blocks: readonly Block[], name: string, diff: string): string {
   return file.text.replace(before, () => diff.replace(/^-.*\n|^./gm, ''));
 }
 
-const CHECK_NOTE = /^ note (?!.*had nothing to check).*\.yaml:\d+$/m;
+/** Not the lines with which `-v` lists the watch of each check. */
+const CHECK_NOTE = /^ note (?!.*(?:had nothing to check| watch; |not watched; )).*\.yaml:\d+$/m;
 
 const PLAIN_RUN = /^npx quorate run [\w ./-]+$/;
 
@@ -98,7 +101,13 @@ function commandsOf(body: string, line: number): Block[] {
 export async function playPage(
   page: string,
   folder: string,
-  { ignoring, environment = {}, runsInProcess, blocks = blocksOf(page) }: Playing = {},
+  {
+    ignoring,
+    hasStallWaiver,
+    environment = {},
+    runsInProcess,
+    blocks = blocksOf(page),
+  }: Playing = {},
 ): Promise<string[]> {
   const wrong: string[] = [];
   const compared = (text: string) => (ignoring === 'times' ? withoutTimes(text) : text);
@@ -117,6 +126,7 @@ export async function playPage(
         runsInProcess && PLAIN_RUN.test(command)
           ? await call(command, folder)
           : await type(command, block.input ?? '', folder, environment);
+      if (hasStallWaiver) seen = withoutWaivedStalls(seen);
     }
     // A page may show a note about a check, but must not have one that it hides.
     const hidesNote =
@@ -136,6 +146,11 @@ function withoutTimes(text: string): string {
     .replace(/(?<=│ )\d{4,} (?=[A-Z]\w+$)/gm, '# ')
     .replace(/(?<=\b(?:pid|process) )\d+/g, '#')
     .replace(/(?<=,)\d{13}\b|\b0x[\da-f]{15}\b/g, '#');
+}
+
+function withoutWaivedStalls(output: string): string {
+  const rest = output.replace(/^ note .* Waived: .*\[check\/machine-too-slow\].*\n/gm, '');
+  return rest.includes(' Waived: ') ? rest : rest.replace(/, \d+ waived\b/g, '');
 }
 
 /** A page that shows nothing below a command says nothing about it. */

@@ -12,7 +12,7 @@ import { blocksOf, playPage } from './pages.ts';
 const lacksRedis = missing('redis-server', 'redis-server', '--version') !== undefined;
 
 const TUTORIAL = 'docs/services.md';
-/** On a busy machine, this note would make the run unknown. */
+/** On a busy machine, this note would fail strict level 4. */
 const TOLERATE_LAG = 'without: { warning: check/machine-too-slow, because: other tests run too }\n';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-services-'));
@@ -32,7 +32,8 @@ const readmeBlocks = blocksOf('README.md');
 test.skipIf(lacksRedis || lacksDisks).concurrent.each(commands)(
   'the tutorial, line $line',
   async (command) => {
-    expect(await playPage(TUTORIAL, createFolder(), { blocks: [...files, command] })).toEqual([]);
+    const playing = { blocks: [...files, command], hasStallWaiver: true };
+    expect(await playPage(TUTORIAL, createFolder(), playing)).toEqual([]);
   },
   240_000,
 );
