@@ -44,7 +44,6 @@ export interface InitFlags extends SharedFlags {
   readonly plugin?: string;
   readonly template?: 'role' | 'service';
   readonly conf?: string;
-  readonly acceptReleases?: boolean;
   readonly compose?: string;
   readonly cluster?: string;
   readonly connectTo?: readonly string[];
@@ -97,7 +96,7 @@ export async function initCommand(
     if ('problems' in imported) return page.rejectFiles(imported, { hidesValues: true });
 
     printSaveCommands(imported);
-    summary = await addImportedFiles(files, imported, resolve(into), flags.acceptReleases ?? true);
+    summary = await addImportedFiles(files, imported, resolve(into));
   }
 
   const nextSteps = writeProject(scaffold, page);

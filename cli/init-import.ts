@@ -11,7 +11,6 @@ import {
   describeAssumptions,
   describeFolderDoubts,
   describeFolderRisk,
-  formatAcceptedReleases,
   formatHostTable,
   formatProjectFile,
   type ImportedCluster,
@@ -53,7 +52,6 @@ export async function addImportedFiles(
   files: Map<string, string>,
   imported: ImportedCluster,
   directory: string,
-  acceptsReleases: boolean,
 ): Promise<ImportSummary> {
   files.delete('first.yaml');
   addClusterFiles(files, imported);
@@ -64,10 +62,6 @@ export async function addImportedFiles(
   });
   const cluster = loaded.find((item) => 'origins' in item);
   const releases = cluster ? collectUnconfirmedReleases(cluster.registry, cluster.model) : {};
-  if (acceptsReleases) {
-    const acceptance = formatAcceptedReleases(releases.unconfirmedReleases);
-    files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + acceptance);
-  }
 
   const { findRuledOutClients, describeRuledOutClients } = await import('./ruled-out-clients.ts');
   const ruledOut = cluster && (await findRuledOutClients(imported, cluster));
@@ -84,24 +78,20 @@ export async function addImportedFiles(
   return {
     imported,
     hasWorkflow: files.has(WORKFLOW_FILE),
-    releaseNotes: describeReleases(releases, acceptsReleases),
+    releaseNotes: describeReleases(releases),
     misspellings: shortened(misspellings, '`quorate validate` lists all misspellings'),
     leftOutClients: ruledOut ? describeRuledOutClients(ruledOut) : [],
   };
 }
 
-function describeReleases(
-  { unconfirmedReleases = [], unconfirmedPatches = [] }: UnconfirmedFields,
-  areAccepted: boolean,
-): string[] {
-  const doubt = 'whose simulation was never compared with the real software';
-  const ofLines = unconfirmedReleases
-    .map(acceptanceOf)
-    .map((entry) =>
-      areAccepted
-        ? `${CLUSTER_FILE} accepts ${entry}, ${doubt}`
-        : `runs fail until you add \`accepted-releases: [${entry}]\` to ${CLUSTER_FILE}, for a release ${doubt}`,
-    );
+function describeReleases({
+  unconfirmedReleases = [],
+  unconfirmedPatches = [],
+}: UnconfirmedFields): string[] {
+  const ofLines = unconfirmedReleases.map(
+    (release) =>
+      `runs are UNKNOWN until you add \`accepted-releases: [${acceptanceOf(release)}]\` to ${CLUSTER_FILE}: the simulation of that release was never compared with the real software`,
+  );
   const ofPatches = formatReleaseRemarks([{ unconfirmedPatches }]).map(
     (phrase) => `${phrase}: your patch release may fail where a run passes`,
   );

@@ -48,10 +48,6 @@ export const addInit: AddCommand = (program, lazy) =>
       ).conflicts(['conf', 'cluster', 'plugin', 'template', 'connectTo']),
     )
     .addOption(connectToOption())
-    .option(
-      '--no-accept-releases',
-      'with --conf, let runs fail on an unconfirmed release line until you accept it yourself',
-    )
     .addOption(
       new Option(
         '--cluster <name>',

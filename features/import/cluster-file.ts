@@ -7,9 +7,7 @@ import { relativeReference } from '../../core/base/util/paths.ts';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
-import type { UnconfirmedRelease } from '../../core/result/unconfirmed-release.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
-import { acceptanceOf } from '../../core/scenario/unconfirmed-releases.ts';
 import { CLUSTER_FILE, type ImportedCluster } from './imported.ts';
 import type { ConfLayer } from './layers.ts';
 import { formatRestartTimes, unmeasuredRoles } from './restart-times.ts';
@@ -99,17 +97,6 @@ function onlyStartedText(): string {
   const explanation =
     'Remove this line if the files describe daemons that run outside the containers.';
   return `${commentLine(explanation)}only-started: true\n`;
-}
-
-/** Only `init` writes this section. If an import did, it would accept whatever release the source has later. */
-export function formatAcceptedReleases(releases: readonly UnconfirmedRelease[] = []): string {
-  if (releases.length === 0) return '';
-  const explanation = comment(
-    'The simulation of these releases was never compared with the real software, which may fail where a run passes. ' +
-      'This line accepts that risk; without it, simulated runs are UNKNOWN. ' +
-      '`npx quorate compare` checks a scenario on the real software.',
-  );
-  return `${explanation}accepted-releases: ${flowYaml(releases.map(acceptanceOf))}\n`;
 }
 
 /** The section is commented out, since only the user can settle an assumption. */

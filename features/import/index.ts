@@ -15,7 +15,7 @@ export {
   openAssumptions,
   type ServiceEvidence,
 } from './assumptions.ts';
-export { formatAcceptedReleases, formatProjectFile } from './cluster-file.ts';
+export { formatProjectFile } from './cluster-file.ts';
 export { NO_CORRECTIONS } from './corrections.ts';
 export {
   describeFolderDoubts,

@@ -1,4 +1,4 @@
-/** `init` accepts the unconfirmed releases that a source has at that moment, and no others. */
+/** `init` names the unconfirmed releases of a source, and leaves it to the user to accept them. */
 
 import { expect, test } from 'vitest';
 import { project } from '../../../features/assess/project.ts';
@@ -9,15 +9,18 @@ const zooCfg = (directory: string) =>
 test.each([
   ['zookeeper-3.7.1', '3.7.1'],
   ['cloudera/parcels/CDH-7.9.9', 'CDH-7.9.9'],
-])('a project for %s passes until its release changes', async (directory, version) => {
+])('a project for %s passes only while its release is accepted', async (directory, version) => {
   const { run, read, write } = project({ 'etc/zoo.cfg': zooCfg(directory) });
   const init = await run('init', '.', '--conf', 'etc');
-  expect(init.stdout).toContain(`accepts zookeeper=${version}`);
+  expect(init.stdout).toContain(`[zookeeper=${version}]`);
   write('a.yaml', 'cluster: ./cluster.yaml\ntimeline: [{ host: all, run: zkCli.sh create /a }]\n');
-  expect(read('cluster.yaml')).toContain(`\naccepted-releases: [zookeeper=${version}]\n`);
+  expect((await run('run', 'a.yaml')).code).toBe(1);
 
+  write('cluster.yaml', `${read('cluster.yaml')}accepted-releases: [zookeeper=${version}]\n`);
   const accepted = await run('run', 'a.yaml');
-  expect(accepted.stdout).toMatch(new RegExp(`PASS .*ZooKeeper ${version} simulated as`, 's'));
+  expect(accepted.stdout).toMatch(
+    new RegExp(`PASS, 1 waived .*ZooKeeper ${version} simulated as`, 's'),
+  );
 
   const overridden = await run('run', 'a.yaml', '--software', 'zookeeper=3.7.2');
   expect(overridden.code).toBe(1);
@@ -38,7 +41,7 @@ test('a verdict names a distribution whose unknown base is settled', async () =>
 
   const { stdout } = await run('run', 'a.yaml', '--no-config');
 
-  expect(stdout).toMatch(/PASS .*ZooKeeper CDH-7.9.9 simulated as/s);
+  expect(stdout).toMatch(/UNKNOWN .*ZooKeeper CDH-7.9.9 simulated as/s);
 });
 
 test('init and every verdict name a patch release, which needs no acceptance', async () => {
@@ -58,13 +61,4 @@ test('init and every verdict name a patch release, which needs no acceptance', a
   expect(stdout.match(remark)).toHaveLength(1);
   expect((await run('assess', 'cluster.yaml', '--quick')).stdout).toMatch(remark);
   expect((await run('explore', 'cluster.yaml', '--runs', '1')).stdout).toMatch(remark);
-});
-
-test('--no-accept-releases leaves the acceptance to the user', async () => {
-  const { run, write } = project({ 'etc/zoo.cfg': zooCfg('zookeeper-3.7.1') });
-  const init = await run('init', '.', '--conf', 'etc', '--no-accept-releases');
-  expect(init.stdout).toContain('[zookeeper=3.7.1]');
-
-  write('a.yaml', 'cluster: ./cluster.yaml\ntimeline: [{ host: all, run: zkCli.sh create /a }]\n');
-  expect((await run('run', 'a.yaml')).code).toBe(1);
 });
