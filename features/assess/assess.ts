@@ -406,9 +406,6 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(unknownWithoutFault && { unknownWithoutFault }),
     rows,
   };
-  const claims = claimsOf({ ...observed, interrupted });
-  const { status, otherHarms } =
-    baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
 
   const servicesWithMasters = new Set(pluginsWithMasters(target.cluster).map(serviceNameOf));
   const notRun = [...servicesWithMasters].filter((name) => !services.includes(name));
@@ -420,6 +417,11 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(advice?.structuralChanges ?? []),
   ];
   const fixIds = [...fixes, ...(advice?.decisions ?? [])].map(({ id }) => id);
+  const findings = verifyFindings(setup.predictions, tested.trials, tested.candidates, fixIds);
+  const claims = claimsOf({ ...observed, findings, interrupted });
+  const { status, otherHarms } =
+    baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
+
   const skipped = tested.candidates.length - tested.failures.length;
   const isAdviceIncomplete = interrupted && options.givesAdvice && !measurements.isAdviceComplete;
 
@@ -428,7 +430,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     interrupted,
     ...reportedOptions(options),
     ...observed,
-    findings: verifyFindings(setup.predictions, tested.trials, tested.candidates, fixIds),
+    findings,
     ...(causes && { causes: withConfirmations(causes, fixes) }),
     changes,
     ...otherAdvice,

@@ -4,13 +4,14 @@ import type { Harm } from '../../trials/harm.ts';
 import type { ReportClaim } from '../../trials/verdict.ts';
 import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';
-import type { Assessment, Row, RowOutcome } from '../assessment.ts';
+import type { Assessment, Finding, Row, RowOutcome } from '../assessment.ts';
 import { truthOfOutcome } from '../rows/outcome.ts';
 
 const UNKNOWN: ReportClaim = { holds: 'unknown' };
 
 export function claimsOf({
   account,
+  findings = [],
   broken,
   withoutFault,
   rows,
@@ -18,7 +19,13 @@ export function claimsOf({
   unknownWithoutFault,
 }: Pick<
   Assessment,
-  'account' | 'broken' | 'withoutFault' | 'rows' | 'interrupted' | 'unknownWithoutFault'
+  | 'account'
+  | 'findings'
+  | 'broken'
+  | 'withoutFault'
+  | 'rows'
+  | 'interrupted'
+  | 'unknownWithoutFault'
 >): ReportClaim[] {
   const faultFree = broken.map(claimOfBrokenService);
   if (withoutFault) faultFree.push(claimOfRow(withoutFault));
@@ -28,7 +35,16 @@ export function claimsOf({
     ...faultFree.map((claim) => (unknownWithoutFault ? { ...claim, ...UNKNOWN } : claim)),
     ...rows.map(claimOfRow),
     ...missingFailures(account).map(() => UNKNOWN),
+    ...findings.filter(isUndecidedLoss).map(() => UNKNOWN),
   ];
+}
+
+/**
+ * A cluster can survive the replacement of one container because the others have copies, but a deployment replaces them
+ * all. If a row has confirmed the loss, that row decides.
+ */
+function isUndecidedLoss({ kind, harm, status }: Finding): boolean {
+  return kind === 'lost-folder' && harm === 'data-loss' && status !== 'confirmed';
 }
 
 function claimOfRow(row: Row): ReportClaim {

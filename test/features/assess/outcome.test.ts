@@ -334,6 +334,15 @@ describe('the claims', () => {
     ]);
   });
 
+  test.each([
+    ['data-loss', 'unconfirmed', [{ holds: 'unknown' }]],
+    ['data-loss', 'untested', [{ holds: 'unknown' }]],
+    ['data-loss', 'confirmed', []],
+    ['none', 'untested', []],
+  ])('of a folder off its volume, with the harm %s and the status %s', (harm, status, expected) => {
+    expect(claims({ findings: [{ kind: 'lost-folder', harm, status }] })).toEqual(expected);
+  });
+
   test('of an accepted row hold only if each service has checked its data', () => {
     const accepted = (other: Cell) =>
       withAcceptance(row([cell(1, FAILS), other], { name: 'a', singlePoints: [] }), [
