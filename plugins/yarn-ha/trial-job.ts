@@ -4,8 +4,9 @@
  *
  * Users can size their tasks on the command line, and a job can have bad luck. So if the job fails, a second one runs with
  * tasks as large as the ApplicationMaster, which is known to fit, and only its failure makes the check false. A job that
- * this user cannot submit, or that is still waiting for a busy or silent node, says nothing about other users or a longer
- * wait. All these cases are reported as untested.
+ * this user cannot submit is left to the superuser of HDFS, since many clusters give root no directory. One that neither
+ * can submit, or that is still waiting for a busy or silent node, says nothing about other users or a longer wait. All
+ * these cases are reported as untested.
  */
 
 import type { System, Truth, Verdict } from '../../core/plugin/index.ts';
@@ -19,19 +20,24 @@ const COMMAND = `yarn jar ${JAR} sleep "$@" -m 1 -r 1 -mt 1 -rt 1`;
 const QUEUE = 'mapreduce.job.queuename';
 
 type JobEnd =
-  { readonly kind: 'succeeded' } | { readonly kind: 'failed' | 'untested'; readonly why: string };
+  | { readonly kind: 'succeeded' }
+  | { readonly kind: 'failed' | 'refused' | 'unfinished'; readonly why: string };
 
 /** `runningQueue` is used unless the client's files name a queue. */
 export async function tryJobs(
   { sys, conf }: HadoopProcess,
   yarn: YarnClient,
-  runningQueue: string,
+  { runningQueue, superuser }: { runningQueue: string; superuser: string },
   deadlineMs: number,
 ): Promise<Verdict<Truth>> {
   const queue = { [QUEUE]: conf.get(QUEUE) ?? runningQueue };
-  const usual = await runJob(sys, yarn, 'usual', queue, deadlineMs);
+  let usual = await runJob(sys, yarn, 'usual', queue, deadlineMs);
+  if (usual.kind === 'refused' && superuser !== sys.user) {
+    sys.env.set('HADOOP_USER_NAME', superuser);
+    usual = await runJob(sys, yarn, 'superuser', queue, deadlineMs);
+  }
   if (usual.kind === 'succeeded') return CAN_WRITE;
-  if (usual.kind === 'untested') return untested(usual.why);
+  if (usual.kind !== 'failed') return untested(usual.why);
 
   const sizeMb = masterMemoryMb(conf);
   const sizes = { 'mapreduce.map.memory.mb': sizeMb, 'mapreduce.reduce.memory.mb': sizeMb };
@@ -59,13 +65,13 @@ async function runJob(
   );
   if (code === 0) return { kind: 'succeeded' };
   if (code === undefined)
-    return { kind: 'untested', why: 'a MapReduce job had not finished after four minutes' };
+    return { kind: 'unfinished', why: 'a MapReduce job had not finished after four minutes' };
 
   const job = (await yarn.list()).find(({ tags }) => tags?.includes(tag));
   if (!job || !hasEnded(job) || job.currentAttemptId === '')
     return {
-      kind: 'untested',
-      why: `${sys.user} could not run a MapReduce job: ${lastError(errors)}`,
+      kind: 'refused',
+      why: `${sys.env.get('HADOOP_USER_NAME') ?? sys.user} could not run a MapReduce job: ${lastError(errors)}`,
     };
   if (job.finalStatus === 'SUCCEEDED') return { kind: 'succeeded' };
   return { kind: 'failed', why: job.diagnostics.trim().split('\n')[0]! };

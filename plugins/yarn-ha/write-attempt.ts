@@ -6,7 +6,7 @@
 import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/plugin/index.ts';
 import { ioError } from '../../core/stdlib/java/index.ts';
 import { HadoopProcess } from '../hadoop-common/api.ts';
-import { asHadoopClient, HDFS_SITE } from '../hdfs-ha/api.ts';
+import { asHadoopClient, HDFS_SITE, superuserOf } from '../hdfs-ha/api.ts';
 import { CAN_WRITE, cannotWrite } from '../zookeeper/api.ts';
 import { hasEnded, YarnClient } from './client/yarn-client.ts';
 import {
@@ -24,7 +24,12 @@ const POLL_MS = 500;
 /** Leaves time to report within the five minutes that a client gets. */
 const JOB_DEADLINE_MS = 4 * 60_000;
 
-type Target = { readonly nodes: number; readonly hasShuffle: boolean; readonly isAssumed: boolean };
+type Target = {
+  readonly nodes: number;
+  readonly hasShuffle: boolean;
+  readonly isAssumed: boolean;
+  readonly superuser: string;
+};
 
 export function target(world: CheckWorld): Target {
   const nodes = world.processes('NodeManager');
@@ -32,11 +37,12 @@ export function target(world: CheckWorld): Target {
     nodes: nodes.length,
     hasShuffle: nodes.some(runsShuffle),
     isAssumed: isFrameworkAssumed(world.cluster),
+    superuser: superuserOf(world.cluster),
   };
 }
 
 export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>> {
-  const { nodes, hasShuffle, isAssumed } = given as Target;
+  const { nodes, hasShuffle, isAssumed, superuser } = given as Target;
   const deadlineMs = sys.clock.monotonic() + JOB_DEADLINE_MS;
 
   return asHadoopClient(sys, async () => {
@@ -59,7 +65,7 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
 
     // A queue may have room for only one ApplicationMaster.
     await yarn.kill(applicationId);
-    return tryJobs(process, yarn, queue, deadlineMs);
+    return tryJobs(process, yarn, { runningQueue: queue, superuser }, deadlineMs);
   });
 }
 

@@ -73,11 +73,16 @@ test.each([
   });
 });
 
-test('a job that this user may not submit gives a note', async () => {
+test('a job that this user may not submit is left to the superuser', async () => {
   const close = { host: 'c1', run: 'HADOOP_USER_NAME=hdfs hdfs dfs -chmod 700 /tmp' };
-  expect(await check('serving', [close], { 'service-accounts': true })).toEqual({
-    notes: [expect.stringMatching(/root could not run a MapReduce job: .*Permission denied/)],
-  });
+  expect(await check('serving', [close], { 'service-accounts': true })).toEqual({ notes: [] });
+});
+
+test('a client that has confirmed only a part leaves the run unknown', async () => {
+  const conf = { 'mapred-site.xml': { 'mapreduce.map.memory.mb': 20_000 } };
+  const timeline = [{ expect: { cluster: 'serving' } }];
+  const { failure } = await play({ cluster: { hosts: HOSTS, conf }, timeline }, { strict: true });
+  expect(failure).toMatchObject({ by: 'check/serving-incomplete', isUnknown: true });
 });
 
 test('a job that gets no container for its task gives a note', async () => {
