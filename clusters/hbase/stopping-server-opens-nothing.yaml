@@ -3,7 +3,9 @@
 # close their regions. The master offers them hbase:meta, which m1 has closed. They refuse, because
 # it would never be flushed, and a server that stops cleanly leaves no log to split.
 name: a stopping RegionServer refuses to open regions
-cluster: ./cluster.yaml
+cluster:
+  extends: ./cluster.yaml
+  without: { warning: check/not-modelled, because: the real stop-hbase.sh also stops HBase }
 timeline:
   - host: m1
     run: echo "create 'orders', 'item', SPLITS => ['g', 'n']" | hbase shell -n

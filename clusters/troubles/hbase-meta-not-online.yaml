@@ -13,7 +13,9 @@ exercise:
       - "zkCli.sh get /hbase/meta-region-server 给出的服务器已经不在运行。"
     reason: "常见的原因是 HDFS 中的目录是新的，但 ZooKeeper 仍记录着 hbase:meta 原来的位置。HMaster 相信这条记录，于是一直等待一台它不认识的服务器。崩溃之后短暂出现这行日志是正常的。"
     fix: "要从头开始，就停止 HBase，同时删除 HDFS 和 ZooKeeper 中的 /hbase，再启动。这会删除所有表。如果要保留数据，请改用 HBCK2。"
-cluster: ../hbase/cluster.yaml
+cluster:
+  extends: ../hbase/cluster.yaml
+  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 timeline:
   - { host: m1, run: "stop-hbase.sh; hdfs dfs -rm -r /hbase; start-hbase.sh" }
   - expect:

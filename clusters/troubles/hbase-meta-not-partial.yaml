@@ -15,7 +15,9 @@ exercise:
       - "hdfs dfs -ls / /hbase 显示现有的文件。"
     reason: "没有 /hbase/MasterData 和 znode 时，HMaster 会把集群当成新集群。创建 hbase:meta 就得先删除旧的，所以它会中止退出。"
     fix: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
-cluster: ../hbase/cluster.yaml
+cluster:
+  extends: ../hbase/cluster.yaml
+  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 timeline:
   - host: m1
     run: hbase shell -n

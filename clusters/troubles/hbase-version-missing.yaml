@@ -15,7 +15,9 @@ exercise:
       - "hdfs dfs -ls / /hbase 显示现有的文件。"
     reason: "HMaster 找到了 hbase:meta，却没有找到说明目录布局版本的文件，它不会去猜测。"
     fix: "检查 hbase.rootdir。从回收站或备份中恢复这个文件，或者从任意一个 HBase 2 集群复制，然后启动 HBase。"
-cluster: ../hbase/cluster.yaml
+cluster:
+  extends: ../hbase/cluster.yaml
+  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 timeline:
   - host: m1
     run: hbase shell -n

@@ -15,6 +15,7 @@ exercise:
     fix: "给容器更多内存，或者减小 JVM 的堆。许多集群把 yarn.nodemanager.vmem-check-enabled 设为 false。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
+  without: { warning: check/not-modelled, because: the larger containers leave room for a real JVM }
   conf:
     yarn-site.xml: { yarn.nodemanager.resource.memory.enforced: false }
     # Not a task: those of `pi` can end before the real NodeManager has measured them.

@@ -46,7 +46,7 @@ export type { DescriptorOptions } from '../simulator/host/process/process-stream
 export type { OpenFile } from '../simulator/host/process/streams.ts';
 export { joinBytes } from '../simulator/host/process/streams.ts';
 export type { DamagedFile, Peer } from '../simulator/host/published.ts';
-export { assumeBackport, someValuesOf, unitIn } from '../simulator/host/records/backports.ts';
+export { assumeBackport, assumeLaterValues, unitIn } from '../simulator/host/records/backports.ts';
 export { type Caveat, recordRefusal, refuse } from '../simulator/host/records/caveat.ts';
 export {
   hasDifference,

@@ -63,10 +63,11 @@ export function reportIgnoredOptions(
   command: string,
   options: { has(name: string): boolean; value(name: string): string | undefined },
   lacks: Readonly<Record<string, Text>>,
+  { isMinor = false } = {},
 ): void {
   for (const [name, what] of Object.entries(lacks)) {
     if (options.has(name) || options.value(name))
-      sys.caveat({ notModelled: `${command} -${name}`, what });
+      sys.caveat({ notModelled: `${command} -${name}`, what, isMinor });
   }
 }
 

@@ -305,6 +305,8 @@ export interface CaveatResult extends Translatable {
   readonly isCertain?: boolean;
   /** For an unmodelled feature: true if the difference can hide a failure, but does not explain one. */
   readonly isLenient?: boolean;
+  /** For an unmodelled feature that leaves the run unknown: whether the configuration asks for it, or the run met it. */
+  readonly doubt?: 'property' | 'behaviour';
   readonly program: string;
   readonly atMs: number;
   readonly hosts: readonly string[];

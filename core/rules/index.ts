@@ -36,7 +36,9 @@ import { unknownOption } from './plugin-code/unknown-option.ts';
 import { machineTooSlow } from './real-processes/machine-too-slow.ts';
 import { memberTraffic } from './real-processes/member-traffic.ts';
 import { realDisk } from './real-processes/real-disk.ts';
+import { ignoredProperty } from './releases/ignored-property.ts';
 import { knownBug } from './releases/known-bug.ts';
+import { notModelled } from './releases/not-modelled.ts';
 import { unconfirmedRelease } from './releases/unconfirmed-release.ts';
 import { deposedLeader } from './selectors/deposed-leader.ts';
 import { randomHosts } from './selectors/random-hosts.ts';
@@ -107,7 +109,9 @@ export const CORE_RULES = [
   machineTooSlow,
   memberTraffic,
   realDisk,
+  ignoredProperty,
   knownBug,
+  notModelled,
   unconfirmedRelease,
   deposedLeader,
   randomHosts,

@@ -40,6 +40,7 @@ import { ClusterTooLarge, findUnstartableEnsemble } from './validate/size.ts';
 import { overrideProductVersions } from './validate/software.ts';
 import { readStages, type Stages } from './validate/stages.ts';
 import { addedVoters, pluginsWithoutDaemons } from './validate/surprises.ts';
+import { rejectTypos } from './validate/suspect-names.ts';
 import { Warnings } from './validate/warnings.ts';
 
 export interface LoadedCluster {
@@ -188,6 +189,7 @@ export class ClusterLoader {
       );
 
       const shownWarnings = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
+      rejectTypos(shownWarnings, this);
       const { without, waivers, waived: waivedWarnings } = warnings;
       const cluster = {
         model: {

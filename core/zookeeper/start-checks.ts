@@ -38,6 +38,7 @@ export function isMissingClass(
   sys.caveat({
     notModelled: `${key}=${name}`,
     what: msg`[real-server-does] the real server does not start unless that class is on its class path`,
+    isProperty: true,
   });
   return false;
 }
@@ -58,12 +59,14 @@ export function startupError(sys: System, config: QuorumConfig): string | undefi
     sys.caveat({
       notModelled: name,
       what: msg`[setting-ignored] the simulation ignores this setting, but the real software does not`,
+      isProperty: true,
     });
 
   if (config.hasOracle)
     sys.caveat({
       notModelled: 'oraclePath',
       what: msg`[one-two-servers] one of two servers never continues alone`,
+      isProperty: true,
     });
 
   if (!property('serverCnxnFactory')?.includes('Netty')) {
@@ -102,6 +105,8 @@ function quorumLoginProblem(sys: System, { jvmProperties }: QuorumConfig): strin
   sys.caveat({
     notModelled: 'quorum.auth.enableSasl',
     what: msg`[no-quorum-sasl] servers do not log in to each other; ${need}`,
+    isProperty: true,
+    isLenient: true,
   });
   return undefined;
 }

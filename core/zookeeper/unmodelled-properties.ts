@@ -107,6 +107,6 @@ export function noteUnmodelledProperties(
     const what = name.endsWith('.class')
       ? msg`[real-server-does] the real server does not start unless that class is on its class path`
       : msg`[setting-ignored] the simulation ignores this setting, but the real software does not`;
-    sys.caveat({ notModelled: name, what });
+    sys.caveat({ notModelled: name, what, isProperty: true });
   }
 }

@@ -8,6 +8,7 @@ export const CAVEATS = {
     notModelled: msg`[abort-shutdown] the shutdown after an abort`,
     what: msg`[abort-shutdown-effect] the process exits at once. Real servers took 1 s to 11 s, which delays the recovery and blocks a restart`,
     isLenient: true,
+    isMinor: true,
   },
   automaticSplit: {
     notModelled: msg`[automatic-split] the automatic split of a large region`,
@@ -18,11 +19,13 @@ export const CAVEATS = {
     notModelled: msg`[balancer-choice] the balancer's choice of regions`,
     what: msg`[balancer-choice-effect] it only evens out the region counts. The real one may move more regions, or others`,
     isLenient: true,
+    isMinor: true,
   },
   balancerCosts: {
     notModelled: msg`[balancer-costs] the balancer's other costs`,
     what: msg`[balancer-costs-effect] it leaves uneven region counts alone. With locality, requests and sizes, the real one may move regions`,
     isLenient: true,
+    isMinor: true,
   },
   deadServerZnode: {
     notModelled: msg`[dead-server-znode] a takeover while a dead RegionServer has its znode`,
@@ -33,10 +36,12 @@ export const CAVEATS = {
     notModelled: msg`[deposed-master] the time for which a deposed master survives`,
     what: msg`[deposed-master-effect] it aborts soon after another master takes over. Real masters took 11 s and 31 s`,
     isLenient: true,
+    isMinor: true,
   },
   earlierEdits: {
     notModelled: msg`[edits-before-peer] the replication of edits that precede a peer`,
     what: msg`[edits-before-peer-effect] the peer gets only new edits. A real one also gets those in the current WAL`,
+    isMinor: true,
   },
   earlySplit: {
     notModelled: msg`[early-split] the wait before a new region can split or merge`,
@@ -57,6 +62,7 @@ export const CAVEATS = {
     notModelled: msg`[reopen-time] the time to reopen regions`,
     what: msg`[reopen-time-effect] a region reopened just before the master was lost. On a slower cluster, it stays closed until a master is active`,
     isLenient: true,
+    isMinor: true,
   },
   saslError: {
     notModelled: msg`[master-sasl-error] the master's reaction to a SASL error`,

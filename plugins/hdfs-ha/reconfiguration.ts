@@ -7,6 +7,7 @@ import {
   Configuration,
   canReload,
   type HadoopKey,
+  isHarmless,
   JavaException,
   type Logger,
   type RpcCall,
@@ -132,9 +133,10 @@ const SENSITIVE_KEY = /(secret|password|pass|credential)$|secret\.key|account\.k
 function applyKey(sys: System, key: string, handler: KeyHandler, next: Configuration) {
   if (handler === 'refused') return recordRefusal(sys, 'hdfs dfsadmin', `-reconfig of ${key}`);
   try {
-    if (handler === 'inert')
-      sys.caveat({ notModelled: key, what: msg`[new-value-ignored] its new value has no effect` });
-    else handler(next);
+    if (handler === 'inert') {
+      const what = msg`[new-value-ignored] its new value has no effect`;
+      sys.caveat({ notModelled: key, what, isProperty: true, isMinor: isHarmless(key) });
+    } else handler(next);
     return null;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;

@@ -58,7 +58,7 @@ export function drawFailureEnd(scenario: ScenarioReport, options: FailureOptions
 
   const { style } = options;
   const next = [
-    ...failureReport(failure).next.flatMap((fact) => linesOf(fact, style)),
+    ...failureReport(failure, scenario).next.flatMap((fact) => linesOf(fact, style)),
     ...compact([failure.whyCommand]),
   ];
 

@@ -74,11 +74,11 @@ function drawFitted(report: FailureReport, format: ScreenFormat): string[] {
 }
 
 /** What further runs have shown, the advice, and the one command to type next. */
-export function drawShortEnd(failure: Failure, style: Style): string[] {
+export function drawShortEnd(failure: Failure, style: Style, run?: ScenarioReport): string[] {
   const { whyCommand, replay } = failure;
   const findsCause = isFailedCheck(failure) && whyCommand !== undefined;
   const command = findsCause ? whyCommand : replay && `${replay} -v`;
-  const next = [...adviceLines(failureReport(failure).next, style), ...compact([command])];
+  const next = [...adviceLines(failureReport(failure, run).next, style), ...compact([command])];
   return [
     ...formatExperiment(failure, style).map((line) => INDENT + line),
     ...labelled([['next', next]], style),

@@ -69,7 +69,7 @@ export abstract class TextReporter implements Reporter {
   protected failureEnd(scenario: ScenarioReport): string[] {
     const { options, style } = this;
     if (options.verbose) return drawFailureEnd(scenario, { ...options, style });
-    return scenario.failure ? drawShortEnd(scenario.failure, style) : [];
+    return scenario.failure ? drawShortEnd(scenario.failure, style, scenario) : [];
   }
 
   protected printEnd(summary: RunSummary, omitTotals = false): void {

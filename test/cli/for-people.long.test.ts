@@ -103,7 +103,7 @@ test.each([
   });
 });
 
-test('misspelt keys of zoo.cfg get a warning, and other undeclared keys do not', async () => {
+test('misspelt keys of zoo.cfg are errors, and other undeclared keys are not', async () => {
   const keys =
     'synclimit: 2, tickTme: 1, sever.9: a, init_limit: 3, ssl.quorum.protocol: a, own.key: 1';
   const file = write(
@@ -111,9 +111,8 @@ test('misspelt keys of zoo.cfg get a warning, and other undeclared keys do not',
     ['{ wait: 1s }'],
     `{ hosts: [m1, m2, m3], conf: { zoo.cfg: { ${keys} } } }`,
   );
-  const { warnings } = JSON.parse((await here('validate', file, '--json')).stdout);
-  const unknown = warnings.filter(({ code }: { code: string }) => code === 'conf/unknown-key');
-  expect(unknown.map(({ hint }: { hint: string }) => hint.split('`')[1])).toEqual([
+  const { problems } = JSON.parse((await here('validate', file, '--json')).stdout);
+  expect(problems.map(({ message }: { message: string }) => message.split('`')[3])).toEqual([
     'syncLimit',
     'tickTime',
     'server.9',
@@ -122,7 +121,8 @@ test('misspelt keys of zoo.cfg get a warning, and other undeclared keys do not',
   const typo =
     '{ extends: quorate/hdfs-ha, conf: { hdfs-site.xml: { dfs.heartbeat.intervall: 1 } } }';
   const run = await here('run', write('typo', ['{ wait: 1s }\nstart: bare'], typo));
-  expect(run.stdout).toContain('has no effect; did you mean `dfs.heartbeat.interval`?');
+  expect(run.stdout + run.stderr).toContain('misspelt; did you mean `dfs.heartbeat.interval`?');
+  expect(run.code).toBe(2);
 });
 
 test('a named cluster works in place of a file, and a saved session keeps the name', async () => {

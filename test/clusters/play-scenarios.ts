@@ -42,10 +42,7 @@ export function playScenarios(
       );
       // One cell, or another seed, cannot show that a check is empty.
       const isAlone = seed === scenario.seed && Object.keys(scenario.cell).length === 0;
-      const strict = applyNotes(
-        verified,
-        ({ code }) => isAlone || !isAboutAllRuns(code),
-      );
+      const strict = applyNotes(verified, ({ code }) => isAlone || !isAboutAllRuns(code));
       expect(told(strict.failure)).toBe('passed');
       const wrongReads = result.workloads.map(({ measures }) => measures['wrong-reads']?.value);
       if (!scenario.fails) expect(wrongReads.filter(Boolean)).toEqual([]);

@@ -5,7 +5,9 @@
 #   shutdown, and exited.
 # - Fix: only the deletion of the znode means a shutdown.
 name: a backup master takes over from a master that died during initialization
-cluster: ../cluster.yaml
+cluster:
+  extends: ../cluster.yaml
+  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 matrix: { behaviour: [fixed, old] }
 timeline:
   - { fault: hbase/behaviour, of: HBASE-8519, is: "${{ matrix.behaviour }}" }

@@ -8,6 +8,7 @@
 name: a late failure of an old write does not demote a reactivated ResourceManager
 cluster:
   extends: ../cluster.yaml
+  without: { warning: check/not-modelled, because: the bug needs a write that outlives its store }
   conf:
     # The write is tried again after 30 s, when the store that it belongs to is closed.
     yarn-site.xml: { hadoop.zk.retry-interval-ms: 30000 }

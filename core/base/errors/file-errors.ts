@@ -346,6 +346,11 @@ export const FILE_ERRORS = {
     hint: 'Correct the value. To test an invalid file, create it with a `write` step.',
   },
 
+  'cluster/misspelt': {
+    message: '`{name}` is probably misspelt; {suggestion}',
+    hint: 'Correct it. If you mean this spelling, add `without: { warning: {warning}, because: … }` to the cluster.',
+  },
+
   'cluster/conf-folder': {
     message: 'the directory `{path}` contains no configuration file for any loaded plugin',
     hint: 'Use a directory such as `etc/hadoop`, or a map of file names.',

@@ -68,12 +68,12 @@ export type ReleaseDifference = VersionRange & {
  * @param affects the verdicts of `assess` that it makes unknown, if any
  */
 export function unmodelledRow(
-  { releases, name, what, source }: UnmodelledDifference,
+  { releases, name, what, source, isMinor }: UnmodelledDifference,
   affects?: AffectedVerdicts,
 ): ReleaseDifference {
   if (affects) return { ...releases, source, notModelled: english(what), affects };
 
-  const about = `${english(what)}. Not modelled: a run that meets it gets a note`;
+  const about = `${english(what)}. Not modelled: a run that meets it ${isMinor ? 'gets a note' : 'is UNKNOWN'}`;
   return { ...releases, source, behaviour: english(name), about };
 }
 

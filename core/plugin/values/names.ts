@@ -5,6 +5,8 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import { formatList, type ProblemSink, report } from './problem.ts';
 import type { ScalarNode } from './source.ts';
 
+const MIN_TYPO_WORD_LENGTH = 6;
+
 /** Finds a host by its full name, or by an unambiguous short name: `m1` for `m1.example.com`. */
 export function findHostByName(text: string, hosts: readonly string[]): string | undefined {
   if (hosts.includes(text)) return text;
@@ -34,6 +36,21 @@ export function nearestStrictly(word: string, candidates: Iterable<string>): str
   const nearestName = nearest(word, candidates);
   const edits = nearestName === undefined ? word.length : spellingDistance(word, nearestName);
   return edits * 3 <= word.length ? nearestName : undefined;
+}
+
+/**
+ * Whether a dotted name is almost certainly a typo of `meant`: it differs only in case and punctuation, or in one letter
+ * of a long word. Real names often differ in a short word or a digit, as `pmem` and `vmem`, or `http` and `https` do.
+ */
+export function isTypoOf(name: string, meant: string): boolean {
+  const wordsOf = (text: string) => text.toLowerCase().split(/[^a-z\d]+/);
+  const [written, intended] = [wordsOf(name), wordsOf(meant)];
+  const edits = spellingDistance(written.join(''), intended.join(''));
+  const changedWord = intended.find((word) => !written.includes(word)) ?? '';
+  const hasSameDigits = name.replace(/\D/g, '') === meant.replace(/\D/g, '');
+  return (
+    edits === 0 || (edits === 1 && changedWord.length >= MIN_TYPO_WORD_LENGTH && hasSameDigits)
+  );
 }
 
 /** Edit distance in which swapped letters count as one edit, as in `rnu` for `run`. */

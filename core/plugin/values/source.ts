@@ -62,6 +62,8 @@ export interface Problem extends Translatable {
   readonly hint?: string;
   /** For a warning about an unmodelled key that may affect recovery: the name of that key. */
   readonly recoveryKey?: string;
+  /** For a warning about a name in a scenario or cluster file. Unless it is a typo, the name may well exist. */
+  readonly suspect?: { readonly name: string; readonly isTypo: boolean };
   /** The facts of a plugin's advice. Other problems keep their facts in `messages`. */
   readonly facts?: Readonly<Record<string, string | number>>;
 }

@@ -17,7 +17,7 @@ export const servingIncomplete: Rule = {
   code: 'check/serving-incomplete',
   effect: 'doubts',
   message: 'a client confirmed only a part of it: {why}',
-  hint: 'If the rest matters, test it with a command or a workload.',
+  hint: 'Correct that. Or test the rest with a command or a workload, and waive this note with `without`.',
   judge: {
     'serving-partly-tested': ({ why }) => ({ facts: { why } }),
   },

@@ -21,7 +21,7 @@ import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
 import { TEAR_TAG } from '../../simulator/host/records/torn-writes.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 
-const WORD_INDEX = { program: 3, qualifier: 4 };
+const WORD_INDEX = { program: 3, qualifier: 4, doubt: 5 };
 
 /** Every annotation that starts with none of these tags is read as a caveat, so a new tag must be added here. */
 const OTHER_TAGS = [
@@ -49,7 +49,7 @@ export function collectCaveats(
 
 /**
  * Merges the annotations of one caveat from all hosts. `recordCaveat` writes their words: the kind, name, English text
- * and program, then `CERTAIN_BUG` or `LENIENT` if one applies, and the translatable message.
+ * and program, then those of `qualifiersOf`, and the translatable message.
  */
 function merge(occurrences: readonly Annotation[], lanes: readonly string[]): CaveatResult {
   const { time, words } = occurrences[0]!;
@@ -61,6 +61,7 @@ function merge(occurrences: readonly Annotation[], lanes: readonly string[]): Ca
     hosts: hostsOf(reports),
   }));
   const message = withExtent(messageFromNotes(words, text));
+  const doubt = kind === 'not-modelled' && (words[WORD_INDEX.doubt] as CaveatResult['doubt']);
 
   return {
     ...render({
@@ -75,6 +76,7 @@ function merge(occurrences: readonly Annotation[], lanes: readonly string[]): Ca
       isCertain: true,
     }),
     ...(words[WORD_INDEX.qualifier] === LENIENT && { isLenient: true }),
+    ...(doubt && { doubt }),
     ...(programs.length > 1 && { programs }),
   };
 }

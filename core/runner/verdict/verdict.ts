@@ -49,6 +49,7 @@ import {
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import type { Replayer } from '../replay/replay.ts';
 import type { ScenarioReport } from '../scenario-report.ts';
+import { withCaveatsNoted } from './caveat-notes.ts';
 import { findDecisiveSyncs } from './decisive-syncs.ts';
 import {
   type ExecutionEvidence,
@@ -58,7 +59,6 @@ import {
   restoreKnownFailure,
 } from './failure-rules.ts';
 import { withNotesOfInvocation } from './invocation-notes.ts';
-import { withKnownBugsNoted } from './known-bugs.ts';
 import { NotesOfFile, withRulings } from './notes-of-file.ts';
 import { withPendingJobsVerified } from './pending-jobs.ts';
 import { SweepChecker } from './sweep-checker.ts';
@@ -195,8 +195,7 @@ export async function settleNotes(
     isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];
   result = { ...result, wallTimeMs, ...(decisiveSyncs.length > 0 && { decisiveSyncs }) };
   // Otherwise the run's caveats report these.
-  if (isStrict)
-    result = withUnacceptedReleasesNoted(withKnownBugsNoted(result, scenario), scenario);
+  if (isStrict) result = withUnacceptedReleasesNoted(withCaveatsNoted(result, scenario), scenario);
 
   const isWhole = isStrict && !isPartial;
   return withNotesOfInvocation(result, scenario, {

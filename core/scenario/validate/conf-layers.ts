@@ -28,6 +28,7 @@ import type {
 import type { Release } from '../../simulator/host/release.ts';
 import type { DocumentChecker } from '../document-schemas.ts';
 import type { Sources } from '../load/sources.ts';
+import { isImportedFile } from '../source.ts';
 import { knownKeyHint, unknownKeyHint } from './misplaced-key.ts';
 import { asList } from './shape.ts';
 
@@ -246,6 +247,13 @@ export function flattenLayers(layers: readonly Layer[], base: ConfigurationFile[
     text,
     keys: new Map([...(text === undefined ? Object.entries(base) : []), ...overrides]),
   };
+}
+
+/** Whether the layer stands in a scenario or cluster file. A file that those only name may come from a real cluster. */
+export function isWrittenByHand(layer: Layer): boolean {
+  const at = 'text' in layer ? layer.at : layer.map?.at;
+  const isInline = !('text' in layer) || layer.placeAt(1).file === at?.file;
+  return at !== undefined && isInline && !isImportedFile(at.file);
 }
 
 export function referencedConfKeys(layers: readonly Layer[]): ReadonlySet<string> {

@@ -7,7 +7,7 @@ import { isMissingClass, nearestClass } from '../../plugin/keys/class-names.ts';
 import { currentKeyName } from '../../plugin/keys/configuration-keys.ts';
 import { readersThatSkipFile } from '../../plugin/keys/role-files.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
-import { formatSuggestion } from '../../plugin/values/names.ts';
+import { formatSuggestion, isTypoOf } from '../../plugin/values/names.ts';
 import { createScalarNode, formatList, report, warning } from '../../plugin/values/problem.ts';
 import type { Problem, Span } from '../../plugin/values/source.ts';
 import { plainContext } from '../../plugin/values/type.ts';
@@ -20,9 +20,16 @@ import {
   type XmlProperty,
 } from '../../stdlib/formats/hadoop-xml.ts';
 import type { Sources } from '../load/sources.ts';
-import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
+import {
+  type ConfContext,
+  type ConfReporter,
+  flattenLayers,
+  isWrittenByHand,
+  type Layer,
+} from './conf-layers.ts';
 import { KeyNames } from './key-names.ts';
 import { KeysOfRelease } from './keys-of-release.ts';
+import { withSuspect } from './suspect-names.ts';
 
 export function buildXmlFile(
   name: string,
@@ -38,7 +45,10 @@ export function buildXmlFile(
   };
 
   const properties = layers.flatMap((layer) =>
-    propertiesIn(name, layer, includeFor(layer), reporter),
+    propertiesIn(name, layer, includeFor(layer), reporter).map((property) => ({
+      ...property,
+      isByHand: isWrittenByHand(layer),
+    })),
   );
   checkXmlKeys(name, declared, properties, context);
 
@@ -120,6 +130,7 @@ function indexOfKeys(
 interface LocatedProperty extends Omit<XmlProperty, 'nameAt' | 'valueAt'> {
   readonly keyAt: Span;
   readonly at: Span;
+  readonly isByHand?: boolean;
 }
 
 function propertiesIn(
@@ -213,11 +224,8 @@ interface FileContext extends Pick<ConfContext, 'registry' | 'reporter'> {
 }
 
 /** @param key the property's current name, which differs from the written one if that is deprecated */
-function checkProperty(
-  property: LocatedProperty,
-  key: string,
-  { name, file, names, releaseKeys, registry, reporter }: FileContext,
-): void {
+function checkProperty(property: LocatedProperty, key: string, context: FileContext): void {
+  const { name, file, names, releaseKeys, registry, reporter } = context;
   const { name: writtenKey, value, keyAt, at } = property;
 
   const notInRelease = releaseKeys.warnIfMissing(writtenKey, value, keyAt);
@@ -246,18 +254,32 @@ function checkProperty(
     if (type.facts?.classes) checkClasses(property, type.facts.classes, reporter);
   }
 
-  const isUnmodelled = type ? type.inert : names.isKnown(key);
-  if (isUnmodelled) return reporter.warning(notModelledWarning(file, writtenKey, keyAt, value));
+  if (type ? type.inert : names.isKnown(key)) {
+    if (property.isByHand) checkUnloadedClasses(property, key, file, reporter);
+    return reporter.warning(notModelledWarning(file, writtenKey, keyAt, value));
+  }
 
   // A key can be called unknown only if its file lists the keys of the real software.
-  if (type || !file.known) return;
+  if (!type && file.known) reporter.warning(unknownKeyWarning(property, key, context));
+}
 
-  const hint = file.obsolete?.includes(key)
+function unknownKeyWarning(
+  { name: writtenKey, value = '', keyAt, isByHand }: LocatedProperty,
+  key: string,
+  { name, file, names, releaseKeys }: FileContext,
+): Problem {
+  const ofOtherReleases = file.obsolete?.includes(key)
     ? msg`[obsolete-key] It is obsolete: only very old releases read it.`
-    : (releaseKeys.hintAtOthers(key) ?? formatSuggestion(names.suggest(key)));
-  const unknown = warning('conf/unknown-key', { key: writtenKey, name }, keyAt, hint);
-  const affectsRecovery = file.bearsOnRecovery?.(writtenKey);
-  reporter.warning(affectsRecovery ? { ...unknown, recoveryKey: writtenKey } : unknown);
+    : releaseKeys.hintAtOthers(key);
+  const meant = ofOtherReleases ? undefined : names.suggest(key);
+  const hint = ofOtherReleases ?? formatSuggestion(meant);
+  const unknown = {
+    ...warning('conf/unknown-key', { key: writtenKey, name }, keyAt, hint),
+    ...(file.bearsOnRecovery?.(writtenKey) && { recoveryKey: writtenKey }),
+  };
+
+  const mayMatter = meant !== undefined || file.bearsOnRecovery?.(writtenKey, value);
+  return isByHand && mayMatter && !ofOtherReleases ? withSuspect(unknown, key, meant) : unknown;
 }
 
 /**
@@ -279,6 +301,27 @@ function checkClasses(
     if (!isMissingClass(name, shipped)) continue;
     const hint = formatSuggestion(nearestClass(name, shipped));
     reporter.warning(warning('conf/unknown-class', { key, name }, at, hint));
+  }
+}
+
+/** No simulated program loads the classes of an ignored property, so none would fail at a typo. */
+function checkUnloadedClasses(
+  { value = '', at }: LocatedProperty,
+  key: string,
+  file: ConfigurationFile,
+  reporter: ConfReporter,
+): void {
+  const itemsOf = (list: string) => list.split(',').map((item) => item.trim());
+  const { classes = [] } = file.keys[key]?.facts ?? file.factsOf?.(key) ?? {};
+  const known = [...classes, ...itemsOf(file.defaultOf?.(key) ?? '')].filter((name) =>
+    name.startsWith('org.apache.'),
+  );
+
+  for (const name of itemsOf(value).filter((item) => !known.includes(item))) {
+    const meant = known.find((candidate) => isTypoOf(name, candidate));
+    if (meant === undefined) continue;
+    const unknown = warning('conf/unknown-class', { key, name }, at, formatSuggestion(meant));
+    reporter.warning(withSuspect(unknown, name, meant));
   }
 }
 

@@ -9,8 +9,15 @@ import type { ScalarNode, Span } from '../../plugin/values/source.ts';
 import { plainContext } from '../../plugin/values/type.ts';
 import { lastOfEach, propertyLine, readProperties } from '../../stdlib/formats/properties.ts';
 import { buildDocumentFile } from './conf-document.ts';
-import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
+import {
+  type ConfContext,
+  type ConfReporter,
+  flattenLayers,
+  isWrittenByHand,
+  type Layer,
+} from './conf-layers.ts';
 import { buildXmlFile, checkXmlKeys, notModelledWarning } from './conf-xml.ts';
+import { withSuspect } from './suspect-names.ts';
 
 export function buildConfFile(
   name: string,
@@ -73,9 +80,11 @@ function checkValues(
   layers: readonly Layer[],
   context: ConfContext,
 ): void {
-  const check = (key: string, keyAt: Span, value: ScalarNode) =>
-    checkProperty(name, file, key, keyAt, value, context);
   for (const layer of layers) {
+    const isByHand = isWrittenByHand(layer);
+    const check = (key: string, keyAt: Span, value: ScalarNode) =>
+      checkProperty(name, file, key, keyAt, value, { ...context, isByHand });
+
     if ('keys' in layer) {
       for (const { key, keyAt, value } of layer.map?.entries ?? []) {
         if (value.kind === 'scalar') check(key, keyAt, value);
@@ -103,7 +112,14 @@ export function checkChangedKeys(
   if (file.format === 'hadoop-xml') {
     const properties = literal.map(({ key, value }) => {
       const { at } = value ?? key;
-      return { name: key.text, value: value?.text, final: false, keyAt: key.at, at };
+      return {
+        name: key.text,
+        value: value?.text,
+        final: false,
+        keyAt: key.at,
+        at,
+        isByHand: true,
+      };
     });
     checkXmlKeys(name, file, properties, { registry, reporter, release });
     return;
@@ -111,7 +127,11 @@ export function checkChangedKeys(
 
   for (const { key, value } of literal) {
     const literalValue = value?.text.includes('${{') ? undefined : value;
-    checkProperty(name, file, key.text, key.at, literalValue, { reporter, release });
+    checkProperty(name, file, key.text, key.at, literalValue, {
+      reporter,
+      release,
+      isByHand: true,
+    });
   }
 }
 
@@ -126,7 +146,11 @@ function checkProperty(
   key: string,
   keyAt: Span,
   value: ScalarNode | undefined,
-  { reporter, release }: Pick<ConfContext, 'reporter' | 'release'>,
+  {
+    reporter,
+    release,
+    isByHand,
+  }: Pick<ConfContext, 'reporter' | 'release'> & { isByHand: boolean },
 ): void {
   const type = typeOfKey(file, key);
   if (value) type?.read(value, plainContext(reporter));
@@ -144,8 +168,11 @@ function checkProperty(
   if (type ? type.inert : file.bearsOnRecovery?.(key)) {
     reporter.warning(notModelledWarning(file, key, keyAt));
   } else if (!type && !file.closed && !file.reads?.(key)) {
-    const hint = formatSuggestion(intendedKey(file, key));
-    if (hint) reporter.warning(warning('conf/unknown-key', { key, name }, keyAt, hint));
+    const meant = intendedKey(file, key);
+    if (meant === undefined) return;
+
+    const unknown = warning('conf/unknown-key', { key, name }, keyAt, formatSuggestion(meant));
+    reporter.warning(isByHand ? withSuspect(unknown, key, meant) : unknown);
   }
 }
 

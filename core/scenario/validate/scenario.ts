@@ -33,6 +33,7 @@ import {
 } from './stages.ts';
 import { readSteps } from './steps.ts';
 import { SURPRISES } from './surprises.ts';
+import { judgeSuspectNames } from './suspect-names.ts';
 import { observeMatrix, observeParams } from './unused-values.ts';
 import { readWaivers } from './waivers.ts';
 import { readWorkloads } from './workloads.ts';
@@ -117,6 +118,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const eventually = read('eventually') ?? [];
   observeSingleBraces([...files.values()], startState.setup, scope);
   observeMatrix(unexpanded, scope);
+  notes.push(...judgeSuspectNames(source.cluster, [...startState.setup, ...timeline], scope));
 
   const givenAt = ({ name, at }: Param) => (source.given.has(name) ? at : undefined);
   observeParams(unexpanded, source.params, givenAt, scope);

@@ -614,8 +614,8 @@ export interface System {
    */
   observe(kind: string, data?: TraceData, awaits?: readonly string[]): void;
   /**
-   * Records in the result that the run has reached a known bug or an unmodelled feature. This call changes neither the
-   * verdict nor the trace, unless `isRefused` is set. The result lists each bug or feature once.
+   * Records in the result that the run has reached a known bug or an unmodelled feature. The run is then UNKNOWN,
+   * unless the feature `isMinor`. The trace changes only if it `isRefused`. The result lists each bug or feature once.
    */
   caveat(caveat: Caveat): void;
   /**

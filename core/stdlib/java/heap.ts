@@ -19,6 +19,8 @@ export function reportSmallHeap(sys: System, options: string): void {
     sys.caveat({
       notModelled: flag,
       what: msg`[real-daemon-may] the real daemon may run out of memory`,
+      isProperty: true,
+      isLenient: true,
     });
 }
 

@@ -3,7 +3,11 @@
 import { render } from '../../base/errors/message.ts';
 import type { TraceEvent } from '../../plugin/matchers/world.ts';
 import type { CaveatResult } from '../../result/result.ts';
-import { describeCaveat, type NotModelled } from '../../simulator/host/records/caveat.ts';
+import {
+  describeCaveat,
+  doubtOfCaveat,
+  type NotModelled,
+} from '../../simulator/host/records/caveat.ts';
 import type { RunContext } from '../run-context.ts';
 
 /** Returns a list that gains each caveat at its first occurrence. */
@@ -19,8 +23,8 @@ export function monitorCaveats({ registry, timeline, view }: RunContext): readon
     if (caveats.some((known) => known.name === name)) return;
 
     const place = { program: process, hosts: [host], atMs: time / 1_000 };
-    const leniency = caveat.isLenient && { isLenient: true };
-    caveats.push(render({ kind: 'not-modelled' as const, name, text, ...place, ...leniency }));
+    const qualifiers = { isLenient: caveat.isLenient, doubt: doubtOfCaveat(caveat) };
+    caveats.push(render({ kind: 'not-modelled' as const, name, text, ...place, ...qualifiers }));
   };
 
   for (const plugin of registry.plugins) plugin.watchCaveats?.(on, report);

@@ -18,6 +18,7 @@ export function initialCounter(sys: System, setting: string | undefined): bigint
   sys.caveat({
     notModelled: `testingonly.initialZxid=${setting}`,
     what: msg`[setting-ignored] the simulation ignores this setting, but the real software does not`,
+    isProperty: true,
   });
   return 0n;
 }

@@ -1,7 +1,7 @@
 /** The values of `mntr`: gauges computed on request, then the counters. */
 
 import { msg } from '../../base/errors/message.ts';
-import { assumeBackport, someValuesOf } from '../../simulator/host/records/backports.ts';
+import { assumeLaterValues } from '../../simulator/host/records/backports.ts';
 import { javaDouble } from '../../stdlib/java/index.ts';
 import type { MetricLine } from '../metrics/summary.ts';
 import { BEHAVIOURS, FULL_VERSION } from '../version.ts';
@@ -23,7 +23,7 @@ const SHORT_REPORT =
 export function formatMonitorValues(server: ZooKeeperServer, clients: ConnectedClients): string {
   if (clients.config.metrics) {
     const what = msg`[mntr-default-format] names and values keep the default provider's format`;
-    clients.sys.caveat({ notModelled: 'mntr (PrometheusMetricsProvider)', what });
+    clients.sys.caveat({ notModelled: 'mntr (PrometheusMetricsProvider)', what, isMinor: true });
   }
 
   const isShort = server.sys.release.behaviours.includes(BEHAVIOURS.shortReports);
@@ -37,7 +37,7 @@ function shortMonitorValues(server: ZooKeeperServer, clients: ConnectedClients):
   values.set('avg_latency', Math.trunc(Number(clients.stats.averageLatency)));
   values.set('fsync_threshold_exceed_count', 0);
 
-  const hasLaterValues = assumeBackport(server.sys, someValuesOf('mntr'));
+  const hasLaterValues = assumeLaterValues(server.sys, 'mntr');
   const names = new Set([...SHORT_REPORT, ...(hasLaterValues ? values.keys() : [])]);
   return [...names].flatMap((name) => {
     const value = values.get(name === 'followers' ? 'learners' : name);

@@ -26,6 +26,7 @@ export function noteNewerMultiAnswers(sys: System, operations: readonly MultiOpe
       sys.caveat({
         notModelled: msg`[multi-create2] create2 in a multi`,
         what: msg`[multi-lacks-stat] its result lacks the Stat that the real server returns`,
+        isMinor: true,
       });
     }
   }

@@ -1,6 +1,6 @@
 /** Reports of a running server, for four-letter words and the admin server. */
 
-import { assumeBackport, someValuesOf } from '../../simulator/host/records/backports.ts';
+import { assumeLaterValues } from '../../simulator/host/records/backports.ts';
 import { hexId, javaDate } from '../../stdlib/java/index.ts';
 import type { Database } from '../storage/database.ts';
 import { versionDirectory } from '../storage/files.ts';
@@ -168,7 +168,7 @@ export function formatConfiguration(server: ZooKeeperServer): string {
   const { config } = server;
   const isShort =
     server.sys.release.behaviours.includes(BEHAVIOURS.shortReports) &&
-    !assumeBackport(server.sys, someValuesOf('conf'));
+    !assumeLaterValues(server.sys, 'conf');
   const newer = (line: string) => (isShort ? [] : [line]);
 
   const sizes = directorySizes(server);

@@ -63,7 +63,7 @@ export function checkNumbers(
       if (!isGood(value)) throw new JavaException(javaClass, say(name, text));
     } else if (value <= 0 && Number.parseFloat(usual) > 0 && !isSwitchedOff(name, value)) {
       const what = msg`[real-daemon-may-refuse] the real daemon may reject this value, or malfunction with it`;
-      sys.caveat({ notModelled: `${name}=${text}`, what });
+      sys.caveat({ notModelled: `${name}=${text}`, what, isProperty: true });
     }
   }
 }

@@ -97,6 +97,7 @@ export class Configuration {
       this.sys.caveat({
         notModelled: name,
         what: msg`[value-left-out] its value was omitted from the simulated cluster`,
+        isProperty: true,
       });
     return value;
   }
@@ -313,7 +314,7 @@ export class Configuration {
     this.laterNames.add(name);
     const formerName = formerNames[name]!;
     const what = msg`[real-reads-former-name] this release ignores it and reads only \`${formerName}\``;
-    this.sys.caveat({ notModelled: name, what });
+    this.sys.caveat({ notModelled: name, what, isProperty: true });
   }
 
   private load(key: string, value: string, file: string): void {

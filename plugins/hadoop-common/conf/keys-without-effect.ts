@@ -4,7 +4,7 @@ import { isMissingClass, msg, type Text, UNUSED_VALUE } from '../../../core/plug
 import type { HadoopProcess } from '../daemon/hadoop-process.ts';
 import type { Configuration } from './configuration.ts';
 import { noteOverflows } from './overflows.ts';
-import { factOf, isHarmless } from './undeclared-keys.ts';
+import { factOf, isHarmless, isSimulatedValue } from './undeclared-keys.ts';
 import { readList } from './values.ts';
 
 const CLASS_NAME = /^([a-z]\w*\.){2,}[A-Z][\w$]*$/;
@@ -18,7 +18,7 @@ export function noteKeysWithoutEffect({ conf, sys }: Pick<HadoopProcess, 'conf' 
     if (value === UNUSED_VALUE || value === conf.about(name).usual) continue;
     const what = differenceOf(conf, name, value);
     if (what === undefined || factOf(name, 'bearsOn') === 'other-program') continue;
-    sys.caveat({ notModelled: name, what });
+    sys.caveat({ notModelled: name, what, isProperty: true });
   }
 }
 
@@ -30,22 +30,25 @@ export function noteIgnoredKeys(
   for (const [name, value] of conf.written()) {
     const { declared, usual } = conf.about(name);
     const readers = declared?.ignoredBy ?? [];
-    // Clients record no notes, so the daemons that read the same property do it for them.
+    // The daemons that read the same property note it for their clients.
     const noting = readers.includes('clients') ? (declared?.readBy ?? []) : readers;
     if (value.trim() === usual || !noting.some((reader) => reader === role)) continue;
     const what = msg`[ignored-by-readers] the simulation ignores it in ${readers.join(', ')}`;
-    sys.caveat({ notModelled: name, what });
+    sys.caveat({ notModelled: name, what, isMinor: true });
   }
 }
 
 function differenceOf(conf: Configuration, name: string, value: string): Text | undefined {
   const { declared, usual = '' } = conf.about(name);
   const isIgnored = conf.isWithoutEffect(name);
+  if (isIgnored && isSimulatedValue(name, value)) return undefined;
 
-  const mayBeMissing = (item: string) =>
-    declared?.classes
-      ? !declared.classes.includes(item) && !isMissingClass(item, declared.classes)
-      : isIgnored || (!APACHE_CLASS.test(item) && conf.isKnown(name));
+  const mayBeMissing = (item: string) => {
+    if (declared?.classes)
+      return !declared.classes.includes(item) && !isMissingClass(item, declared.classes);
+    if (isIgnored) return !factOf(name, 'classes')?.includes(item);
+    return !APACHE_CLASS.test(item) && conf.isKnown(name);
+  };
 
   const unknownClass = readList(value).find(
     (item) => CLASS_NAME.test(item) && !readList(usual).includes(item) && mayBeMissing(item),

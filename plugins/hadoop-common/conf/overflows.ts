@@ -23,7 +23,7 @@ export function noteOverflows({ conf, sys }: Pick<HadoopProcess, 'conf' | 'sys'>
     const longWith = conf.about(name).declared?.longWith;
     if (longWith && sys.release.behaviours.includes(longWith)) continue;
     const what = msg`[may-overflow] the real daemon uses 32-bit arithmetic for it, so the limit may overflow and become negative`;
-    sys.caveat({ notModelled: name, what });
+    sys.caveat({ notModelled: name, what, isProperty: true });
   }
 }
 

@@ -6,7 +6,12 @@ import type { HadoopKey, KeyTable } from './hadoop-key.ts';
 import { CORE_SITE, type HadoopSite } from './hadoop-site.ts';
 import { HADOOP_CONF_DIR } from './places.ts';
 import { keysInRelease } from './release-keys.ts';
-import { affectsRecovery, readsName, undeclaredFacts } from './undeclared-keys.ts';
+import {
+  affectsRecovery,
+  isSimulatedValue,
+  readsName,
+  undeclaredFacts,
+} from './undeclared-keys.ts';
 import { readBool, UNIT_NAMES } from './values.ts';
 
 const FORMS: Readonly<Record<'number' | 'float' | 'size' | 'class' | 'classes', string>> = {
@@ -87,6 +92,7 @@ export function siteFile(
     factsOf: undeclaredFacts,
     readWith,
     bearsOnRecovery: (key, value) =>
+      !isSimulatedValue(key, value ?? '') &&
       affectsRecovery(key, value !== undefined && value.trim() !== usual(key) && !readsName(key)),
     reads: readsName,
   };

@@ -2,7 +2,7 @@
 
 import type { KeyFacts } from '../../../core/plugin/index.ts';
 import { memoize } from '../../../core/plugin/internal.ts';
-import { type HadoopFacts, HDFS_USERS } from './hadoop-key.ts';
+import { type HadoopFacts, HDFS_USERS, hadoopClasses } from './hadoop-key.ts';
 import { rule } from './key-rules.ts';
 
 interface Entry extends HadoopFacts {
@@ -14,6 +14,8 @@ interface Entry extends HadoopFacts {
   readonly isKept?: true;
   /** What it bears on, if it has no effect here. Only `other-program` and `tuning` cannot change a verdict. */
   readonly bearsOn?: 'other-program' | 'tuning' | 'more';
+  /** The value with which the real software acts as the simulation does, if that is not its listed default. */
+  readonly simulatedValue?: string;
   /** Its name suggests that it bears on recovery. */
   readonly namesRecovery?: true;
 }
@@ -120,6 +122,29 @@ export const UNDECLARED: readonly Entry[] = [
   hbase.hstore.compaction.* hbase.hstore.flusher.* hbase.*throughput* hbase.*callqueue.*.ratio hbase.*callqueue.*.factor
   hbase.local.dir hbase.tmp.dir hbase.lru.* hbase.netty.* hbase.offpeak.* hbase.*.memstore.*Limit hbase.*.info.*
   hbase.client.scanner.caching hbase.client.log.* hbase.regionserver.thread.* hbase.taskmonitor.* hfile.* io.storefile.*`),
+  },
+  // Details of a feature whose own switch is noted, and keys that current releases only set or log.
+  {
+    bearsOn: 'tuning',
+    keys: words(`
+  dfs.encrypt.data.transfer.* hbase.superuser yarn.admin.acl mapreduce.job.acl-* yarn.node-labels.fs-store.*
+  hbase.log.dir io.native.lib.available mapreduce.cluster.local.dir mapreduce.job.jvm.numtasks`),
+  },
+  { simulatedValue: 'false', keys: /pmem-check-enabled$|\.speculative$|security\.authorization$/ },
+  { simulatedValue: 'authentication', keys: /\.rpc\.protection$/ },
+  { simulatedValue: '0.0.0.0', keys: /\.bind-host$/ },
+  {
+    keys: /compress(ion)?\.codecs?$/,
+    classes: hadoopClasses(
+      'io.compress',
+      ...words(
+        'DefaultCodec DeflateCodec GzipCodec BZip2Codec Lz4Codec SnappyCodec ZStandardCodec',
+      ),
+    ),
+  },
+  {
+    keys: /container-executor\.class$/,
+    classes: hadoopClasses('yarn.server.nodemanager', 'LinuxContainerExecutor'),
   },
   {
     namesRecovery: true,
@@ -239,7 +264,12 @@ export function undeclaredFacts(name: string): KeyFacts {
   const onChange = UNDECLARED.flatMap((entry) =>
     entry.onChange && patternOf(entry).test(name) ? entry.onChange : [],
   );
-  return { readBy: factOf(name, 'readBy'), safe: factOf(name, 'safe'), onChange };
+  return {
+    readBy: factOf(name, 'readBy'),
+    safe: factOf(name, 'safe'),
+    classes: factOf(name, 'classes'),
+    onChange,
+  };
 }
 
 export const OTHER_KEYS = UNDECLARED.flatMap(({ keys, isKnown }) =>
@@ -248,6 +278,10 @@ export const OTHER_KEYS = UNDECLARED.flatMap(({ keys, isKnown }) =>
 
 export function readsName(name: string): boolean {
   return factOf(name, 'isKept') ?? false;
+}
+
+export function isSimulatedValue(key: string, value: string): boolean {
+  return value.trim().toLowerCase() === factOf(key, 'simulatedValue');
 }
 
 /** Whether a key without effect cannot change a verdict. One that nobody has judged is never taken for harmless. */

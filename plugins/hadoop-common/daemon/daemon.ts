@@ -19,7 +19,7 @@ import { parseAddress } from '../ipc/net-utils.ts';
 import { RpcServer } from '../ipc/rpc-server.ts';
 import { commonKeys } from '../keys.ts';
 import { javaVariables } from '../scripts/java-variables.ts';
-import { logInFromKeytab } from '../security/kerberos-user.ts';
+import { logInFromKeytab, noteMissingKdc } from '../security/kerberos-user.ts';
 import { DaemonProcess } from './daemon-process.ts';
 
 /** Default startup time of a daemon's JVM. */
@@ -121,6 +121,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
     noteIgnoredKeys(process, spec.name);
     if (process.args.length === 0) loadStartClasses(process.conf, spec.name, spec.sites);
     if (spec.login && hasKdc(sys.disk)) await logIn(spec, process);
+    else if (spec.login) noteMissingKdc(process);
 
     const started = await spec.start(process);
     if (typeof started === 'number') {

@@ -1,7 +1,7 @@
 /** `JMXJsonServlet`: `/jmx`, where monitoring reads the beans of a daemon. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { assumeBackport, msg, someValuesOf } from '../../../core/plugin/internal.ts';
+import { assumeBackport, assumeLaterValues, msg } from '../../../core/plugin/internal.ts';
 import { jsonMembers, prettyJson } from '../../../core/stdlib/java/index.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 import type { Bean } from './metrics.ts';
@@ -52,6 +52,7 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
       notModelled: msg`[part-of-jmx] Part of /jmx`,
       what: msg`[real-beans-have-more] the real daemon may have attributes that the response lacks`,
       isLenient: true,
+      isMinor: true,
     });
     return { beans: chosen.map((bean) => wholeBean(sys, bean)) };
   }
@@ -74,8 +75,7 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
 
 function wholeBean(sys: System, bean: Bean): object {
   const attributes = bean.attributes();
-  if (bean.backported?.some((name) => name in attributes))
-    assumeBackport(sys, someValuesOf('/jmx'));
+  if (bean.backported?.some((name) => name in attributes)) assumeLaterValues(sys, '/jmx');
 
   return { ...headOf(bean), ...attributes };
 }

@@ -228,6 +228,7 @@ function init(sys: System, variables: ScriptVariables): void {
     sys.caveat({
       notModelled: msg`[log-level] The log level ${logLevel}`,
       what: msg`[logs-lines-info] the logs contain only INFO level and above`,
+      isMinor: true,
     });
   }
 

@@ -49,6 +49,6 @@ export function substitutesPath(
     name === 'JAVA_HOME'
       ? msg`[installed-java-used] the simulated host has no such directory, so the installed Java was used`
       : msg`[default-host-list-used] the simulated host has no such directory, so the list in the configuration directory was used`;
-  sys.caveat({ notModelled: `${name}=${path}`, what, isLenient: true });
+  sys.caveat({ notModelled: `${name}=${path}`, what, isLenient: true, isMinor: true });
   return true;
 }

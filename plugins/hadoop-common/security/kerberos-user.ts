@@ -46,6 +46,15 @@ function userWithTicket(sys: System, conf: Configuration): KerberosUser | undefi
   return new KerberosUser(sys, conf, login, `failure to login:${from}`);
 }
 
+/** For a daemon of a cluster without a KDC, in which nobody logs in. */
+export function noteMissingKdc({ sys, conf }: { sys: System; conf: Configuration }): void {
+  const key = commonKeys['hadoop.security.authentication'];
+  if (conf.read(key) !== 'kerberos') return;
+
+  const what = msg`[no-kdc] the cluster has no KDC, so nobody logs in, whereas a real daemon does not start without a ticket`;
+  sys.caveat({ notModelled: key.name, what, isProperty: true, isLenient: true });
+}
+
 /** `SecurityUtil.login`: logs a daemon in from its keytab. Does nothing if security is disabled. */
 export async function logInFromKeytab(
   sys: System,

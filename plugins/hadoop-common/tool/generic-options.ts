@@ -6,7 +6,6 @@ import { resolvePath } from '../../zookeeper/api.ts';
 import { Configuration } from '../conf/configuration.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { noteKeysWithoutEffect } from '../conf/keys-without-effect.ts';
-import { noteOverflows } from '../conf/overflows.ts';
 
 /** Exit code of a Java program that returns -1. */
 export const FAILED = 255;
@@ -65,7 +64,6 @@ export function applyGenericOptions(
     if (equals > 0) conf.set(property.slice(0, equals), property.slice(equals + 1));
   }
 
-  if (at > 0) noteKeysWithoutEffect({ conf, sys });
-  else noteOverflows({ conf, sys });
+  noteKeysWithoutEffect({ conf, sys });
   return args.slice(at);
 }

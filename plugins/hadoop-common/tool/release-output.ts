@@ -2,10 +2,9 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import {
-  assumeBackport,
+  assumeLaterValues,
   isVersionInRange,
   launchContextOf,
-  someValuesOf,
 } from '../../../core/plugin/internal.ts';
 
 /** @param since must not be later than the modelled release */
@@ -24,5 +23,5 @@ export function printsLaterValue(sys: System, since: string, command: string): b
   if (isHadoopSince(sys, since)) return true;
 
   // Generated commands must work without backports.
-  return !launchContextOf(sys).isGenerated && assumeBackport(sys, someValuesOf(command));
+  return !launchContextOf(sys).isGenerated && assumeLaterValues(sys, command);
 }

@@ -93,7 +93,7 @@ export function adminService(host: Host): RpcImplementation<AdminService> {
     const online = regions.online(regionName);
     if (family && online.region.schema.descriptor.families.some(({ name }) => name !== family)) {
       const what = msg`[all-families] it applies to all column families`;
-      server.sys.caveat({ notModelled: `${command} TABLE, FAMILY`, what });
+      server.sys.caveat({ notModelled: `${command} TABLE, FAMILY`, what, isMinor: true });
     }
     return online;
   };

@@ -184,6 +184,7 @@ function checkHostName(sys: System, conf: Configuration, { name }: Kind, port: n
   sys.caveat({
     notModelled: key,
     what: msg`[server-registers-name] the server registers with the name of its host`,
+    isProperty: true,
   });
 }
 

@@ -55,7 +55,7 @@ export const hbaseFsck: CommandDefinition = {
     try {
       const errors = await new Check(sys, connection, args).run();
       const what = msg`[hbck-checks-less] its status says nothing about the content of files, overlapping regions, or folders of unknown tables`;
-      sys.caveat({ notModelled: msg`[part-of-hbck] a part of hbck`, what });
+      sys.caveat({ notModelled: msg`[part-of-hbck] a part of hbck`, what, isMinor: true });
       sys.print(`${errors} inconsistencies detected.`);
       sys.print(`Status: ${errors === 0 ? 'OK' : 'INCONSISTENT'}`);
       return errors === 0 ? 0 : 1;

@@ -2,12 +2,7 @@
 
 import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
 import { parseProgramHeader, refuse } from '../../../core/plugin/internal.ts';
-import {
-  COMMAND_STARTUP,
-  Configuration,
-  noteKeysWithoutEffect,
-  noteOverflows,
-} from '../../hadoop-common/api.ts';
+import { COMMAND_STARTUP, Configuration, noteKeysWithoutEffect } from '../../hadoop-common/api.ts';
 import { resolvePath } from '../../zookeeper/api.ts';
 import { HBASE_FILES } from '../conf/places.ts';
 import { readTextIfExists } from '../scripts/environment.ts';
@@ -57,8 +52,7 @@ export const hbaseShell: CommandDefinition = {
     const conf = Configuration.load(sys, ...HBASE_FILES);
     if (options.settings.length === 0) conf.set('hbase.client.retries.number', RETRIES);
     for (const [key, value] of options.settings) conf.set(key, value);
-    if (options.settings.length > 0) noteKeysWithoutEffect({ conf, sys });
-    else noteOverflows({ conf, sys });
+    noteKeysWithoutEffect({ conf, sys });
     return run(sys, conf, options);
   },
 };

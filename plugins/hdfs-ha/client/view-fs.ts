@@ -18,5 +18,5 @@ export function refuseViewFs(sys: System, scheme: string | undefined): void {
 export function noteMountTable(sys: System, conf: Configuration): void {
   if (!conf.get('fs.hdfs.impl')?.includes('.View')) return;
   const what = msg`[mount-table-ignored] clients ignore the mount table, and send each path to the nameservice that it names`;
-  sys.caveat({ notModelled: 'ViewFS', what });
+  sys.caveat({ notModelled: 'ViewFS', what, isProperty: true });
 }

@@ -48,5 +48,6 @@ function noteMissingJsvc({ sys, conf }: DaemonProcess): void {
     notModelled: 'jsvc',
     what: msg`[needs-jsvc] a real DataNode that relies on privileged ports does not start without HDFS_DATANODE_SECURE_USER (HADOOP_SECURE_DN_USER in Hadoop 2)`,
     isLenient: true,
+    isProperty: true,
   });
 }

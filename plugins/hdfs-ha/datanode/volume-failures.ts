@@ -48,6 +48,7 @@ function modeOfDirectories({ conf, sys }: HadoopProcess): number {
   sys.caveat({
     notModelled: `${key.name} that is not octal`,
     what: msg`[default-used] the default is used`,
+    isProperty: true,
   });
   return Number.parseInt(key.default!, 8);
 }

@@ -20,11 +20,17 @@ export const klist = command({
   usage: 'klist [-s] [-e] [-c] [CACHE] | klist -k [-t] [-e] [KEYTAB]',
   options: { flags: 'scefanktK' },
   main(sys, options) {
-    reportIgnoredOptions(sys, 'klist', options, {
-      f: msg`[no-flags-shown] no flags are shown`,
-      K: msg`[no-keys-shown] no keys are shown`,
-      a: msg`[no-addresses-shown] no addresses are shown`,
-    });
+    reportIgnoredOptions(
+      sys,
+      'klist',
+      options,
+      {
+        f: msg`[no-flags-shown] no flags are shown`,
+        K: msg`[no-keys-shown] no keys are shown`,
+        a: msg`[no-addresses-shown] no addresses are shown`,
+      },
+      { isMinor: true },
+    );
     if (options.has('k')) return printKeytab(sys, options);
 
     const { name, path } = mitTicketCache(sys, options.operands[0]);

@@ -87,6 +87,7 @@ export function noteMissingFigures(sys: System): void {
   sys.caveat({
     notModelled: msg`[ps-usage-columns] The CPU time and memory of a process`,
     what: msg`[ps-prints-dash] \`ps\` prints \`-\` for them`,
+    isMinor: true,
   });
   reportSimplification(sys, 'the CPU and memory usage in `ps`');
 }
@@ -97,5 +98,6 @@ export function mentionPlaceholders(sys: System): void {
     notModelled: msg`[part-of-ps] Part of the output of \`ps\``,
     what: msg`[ps-columns-empty] its CPU and memory columns show \`-\``,
     isLenient: true,
+    isMinor: true,
   });
 }

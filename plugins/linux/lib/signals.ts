@@ -43,14 +43,18 @@ export function sendSignal(sys: System, pid: number, choice: ParsedSignal): void
     throw new SystemError('ESRCH', `${pid}`);
 }
 
-/** A script and its JVM share a pid here, so `kill` cannot tell which of them is meant. */
-export function noteSharedPid(sys: System, pid: number, choice: ParsedSignal): void {
+/**
+ * A script and its JVM share a pid here, so `kill` cannot tell which of them is meant.
+ * @param isJob whether the calling shell has started the script. Other pids come from `pgrep` or `jps`, which find the JVM
+ */
+export function noteSharedPid(sys: System, pid: number, choice: ParsedSignal, isJob = false): void {
   const target = 'signal' in choice && sys.processes().find((info) => info.pid === pid);
   if (!target || commandLines(target).length === 1) return;
 
   sys.caveat({
     notModelled: msg`[separate-jvm] The separate JVM of ${target.program}`,
     what: msg`[signal-misses-jvm] on a real host, a signal to the script's pid, such as $!, does not reach it; use pkill -f with its main class`,
+    isMinor: !isJob,
   });
 }
 

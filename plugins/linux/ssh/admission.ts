@@ -44,6 +44,7 @@ export class LoginPolicy {
         sys.caveat({
           notModelled: msg`[sshd-config] ${keyword} in sshd_config`,
           what: msg`[no-effect] it has no effect`,
+          isProperty: true,
         });
       if (['allowusers', 'denyusers'].includes(name) && value.includes('@'))
         sys.caveat({

@@ -152,6 +152,7 @@ export class ContainerAllocator {
       this.process.sys.caveat({
         notModelled: msg`[unusable-node-maps] the rerun of maps from an unusable node`,
         what: msg`[real-job-reruns-maps] a real job runs them again at once, even if their output has been fetched`,
+        isMinor: true,
       });
   }
 

@@ -120,7 +120,11 @@ export function createProcess(runtime: Runtime) {
   catchSignals(runtime, simulated);
 
   if (!UTC_OR_UNSET.test(launch.env.TZ ?? '')) {
-    sys.caveat({ notModelled: `TZ=${launch.env.TZ}`, what: 'the local time of Node is UTC' });
+    sys.caveat({
+      notModelled: `TZ=${launch.env.TZ}`,
+      what: 'the local time of Node is UTC',
+      isProperty: true,
+    });
   }
   return Object.assign(simulated, exitMembers(runtime, simulated));
 }

@@ -8,5 +8,6 @@ export function noteZeroUtilization(sys: System): void {
     notModelled: msg`[node-utilization] a node's utilization`,
     what: msg`[node-utilization-zero] its report shows 0 for the measured memory and CPU usage`,
     isLenient: true,
+    isMinor: true,
   });
 }

@@ -209,6 +209,7 @@ function mentionMissingPrompts(sys: System): void {
     notModelled: msg`[zkcli-piped-prompt] The prompt of \`zkCli.sh\` for piped commands`,
     what: msg`[zkcli-prints-prompts] the real client also prints prompts and echoes the commands, so its last line is not the answer`,
     isLenient: true,
+    isMinor: true,
   });
 }
 

@@ -5,6 +5,7 @@ import { ADDRESS_IN_TEXT } from '../../../core/base/util/host-names.ts';
 import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import { readNotes } from '../../../core/result/stored-notes.ts';
 import { sectionsOf } from '../../diagnosis/failure-fields.ts';
 import { adviceFacts } from './advice.ts';
 import { checkFacts } from './check.ts';
@@ -23,7 +24,8 @@ import { timelineFacts } from './timeline.ts';
 import { waitFacts } from './waits.ts';
 import { joinNotes } from './wording.ts';
 
-export type FailedRun = Pick<ScenarioResult, 'steps' | 'realProcesses' | 'real'>;
+export type FailedRun = Pick<ScenarioResult, 'steps' | 'realProcesses' | 'real'> &
+  Partial<Pick<ScenarioResult, 'vacuous'>>;
 
 /** Java prints an address as `m1/192.168.0.2`, or as `/192.168.0.2`. */
 const JAVA_ADDRESS = new RegExp(`(?:[\\w.-]*/)?(${ADDRESS_IN_TEXT.source})`, 'g');
@@ -47,7 +49,7 @@ export function failureReport(
     ],
     ...errorFacts(sections),
     ...timelineFacts(sections, run.steps, form),
-    next: adviceFacts(sections),
+    next: [...(failure.kind === 'strict' ? [] : possibleCauseFacts(run)), ...adviceFacts(sections)],
   };
 
   const hosts = new Map(sections.addresses.map(({ address, host }) => [address, host]));
@@ -55,6 +57,16 @@ export function failureReport(
   return mapFacts(report, (fact) =>
     withHostNames(quotesRealError(fact) ? { ...fact, isWhole: true } : fact, hosts),
   );
+}
+
+/** Says why a failure proves nothing. */
+function possibleCauseFacts({ vacuous = [] }: FailedRun): ReportFact[] {
+  return readNotes({ vacuous })
+    .filter(({ mayCauseFailure }) => mayCauseFailure)
+    .map(({ message }) => ({
+      kind: 'warning',
+      text: msg`[report-possible-cause] this may be the cause: ${message}`,
+    }));
 }
 
 /**

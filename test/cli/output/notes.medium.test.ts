@@ -55,11 +55,13 @@ test('`init --conf` records the ignored keys; a run names new ones, and always a
 
   write('etc/zoo.cfg', `${zooCfg}snapshotSizeFactor=0.5\n`);
   write('s.yaml', 'cluster: ./cluster.yaml\ntimeline: [{ host: m1, run: "true" }]\n');
-  const { stdout } = await here('run', 's.yaml');
+  const { stdout } = await here('run', 's.yaml', '--no-strict');
   expect(stdout).toMatch(/tickTme.*tickTime[\s\S]*snapshotSizeFactor[\s\S]*ignores 1 setting/);
   expect(stdout).toContain(misspelling);
   expect(stdout).not.toContain('snapshot.compression');
   expect((await here('run', 's.yaml', '-v')).stdout).toContain('snapshot.compression');
+  // The list accepts no risk.
+  expect((await here('run', 's.yaml')).stdout).toMatch(/UNKNOWN.*ignores `snapshot.compression/s);
 });
 
 test('a run whose reports all go to files says its verdict and their paths on stderr', async () => {
@@ -93,15 +95,15 @@ test('`validate` omits the accepted keys as `run` does, and prints them with -v 
   mkdirSync(join(folder, 'checked'));
   write(
     'checked/cluster.yaml',
-    'hosts: { m1: { roles: QuorumPeerMain } }\nconf: { zoo.cfg: { snapshotSizeFactor: 0.5, snapshot.compression.method: gz, tickTme: 1 } }\n',
+    'hosts: { m1: { roles: QuorumPeerMain } }\nconf: { zoo.cfg: { snapshotSizeFactor: 0.5, snapshot.compression.method: gz, tikTme: 1 } }\n',
   );
-  write('checked/ignored-keys.txt', 'snapshotSizeFactor\ntickTme\n');
+  write('checked/ignored-keys.txt', 'snapshotSizeFactor\ntikTme\n');
   const { stdout } = await here('validate', 'checked');
   expect(stdout).not.toContain('`snapshotSizeFactor`');
-  for (const text of ['`snapshot.compression.method`', '`tickTme`', 'ignores 1 setting'])
+  for (const text of ['`snapshot.compression.method`', '`tikTme`', 'ignores 1 setting'])
     expect(stdout).toContain(text);
   const annotations = (await here('validate', 'checked', '--reporter=github-actions')).stdout;
-  expect(annotations).toContain('`tickTme`');
+  expect(annotations).toContain('`tikTme`');
   expect(annotations).not.toContain('`snapshotSizeFactor`');
   for (const flag of ['-v', '--reporter=json'])
     expect((await here('validate', 'checked', flag)).stdout).toContain('`snapshotSizeFactor`');

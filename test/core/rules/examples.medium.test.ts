@@ -1,11 +1,11 @@
 /** Runs the examples in the modules of the rules. */
 
-import { hasRunToEnd } from '../../../core/result/verdict.ts';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../core/base/errors/message.ts';
 import type { Note } from '../../../core/result/note.ts';
 import { readNotes } from '../../../core/result/stored-notes.ts';
+import { hasRunToEnd } from '../../../core/result/verdict.ts';
 import { CORE_RULES } from '../../../core/rules/index.ts';
 import { Judge, noteKey } from '../../../core/rules/judge.ts';
 import type { Example, Rule } from '../../../core/rules/rule.ts';

@@ -152,12 +152,12 @@ describe('results', () => {
       summary: 'A tool',
       commands: { tool: { summary: 'Throws', usage: 'tool', main } },
     };
-    const cluster = { hosts: ['m1'], plugins: ['zookeeper'], conf: { 'zoo.cfg': { tickTme: 1 } } };
+    const cluster = { hosts: ['m1'], plugins: ['zookeeper'], conf: { 'zoo.cfg': { tikTme: 1 } } };
     const scenario = { cluster, timeline: [{ host: 'm1', run: 'tool' }] };
     const crashed = await play(scenario, { plugins: [tool] });
     expect(() => crashed.expectFailed()).toThrow('ended without a verdict');
     expect(crashed.expectFailed('machine/program-threw').exit).toBe(3);
-    expect(crashed.report()).toContain('`tickTme` is not a known property');
+    expect(crashed.report()).toContain('`tikTme` is not a known property');
     const skipped = await play({ ...scenario, skip: 'later' }, { plugins: [tool] });
     expect(() => skipped.expectFailed()).toThrow('was skipped');
     expect(skipped.report()).toContain('skipped: later');

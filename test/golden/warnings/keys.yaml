@@ -4,7 +4,7 @@ conf:
   core-site.xml:
     fs.default.name: hdfs://a              # an old name
     io.compression.codecs: none            # known, and without effect
-    ha.zookeper.quorum: m1:2181            # known to nobody
+    ha.zokeper.quorum: m1:2181            # known to nobody
   hdfs-site.xml:
     - |
       <?xml version="1.0"?>

@@ -7,12 +7,17 @@ import type { NotingSystem } from './release-difference.ts';
  * Call this where a run uses a feature that Apache's release lacks.
  * @returns true, after recording the caveat, if the feature must work all the same
  */
-export function assumeBackport(sys: NotingSystem, feature: Text): boolean {
+export function assumeBackport(
+  sys: NotingSystem,
+  feature: Text,
+  { isMinor = false } = {},
+): boolean {
   if (!sys.release.isVendorBuild) return false;
 
   sys.caveat({
     notModelled: msg`[absence-of] The absence of ${feature}`,
     what: msg`[backport-assumed] Apache's release lacks this, but the run assumes that your vendor has backported it`,
+    isMinor,
     isLenient: true,
   });
   return true;
@@ -23,7 +28,7 @@ export function unitIn(name: string): Text {
   return msg`[unit-in] a unit in ${name}`;
 }
 
-/** Names the additions to a report, whose writer cannot know what the reader looks for. */
-export function someValuesOf(report: string): Text {
-  return msg`[some-values-of] some values of ${report}`;
+/** Like `assumeBackport`, for the values that later releases have added to a report. */
+export function assumeLaterValues(sys: NotingSystem, report: string): boolean {
+  return assumeBackport(sys, msg`[some-values-of] some values of ${report}`, { isMinor: true });
 }

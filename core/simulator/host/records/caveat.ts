@@ -14,7 +14,10 @@ export interface KnownBug {
   readonly isPossible?: boolean;
 }
 
-/** A feature that has an effect in the real software but none in the simulation. */
+/**
+ * A feature that has an effect in the real software but none in the simulation. The real software may then refuse or fail
+ * what the simulation lets pass, so a run that meets the feature is UNKNOWN, unless it `isMinor`.
+ */
 export interface NotModelled {
   /** The key, option or feature: `-refreshServiceAcl`. */
   readonly notModelled: Text;
@@ -27,9 +30,16 @@ export interface NotModelled {
   readonly isRefused?: boolean;
   /** With `isRefused`: the name of the command, if it would have disrupted a host or the network. */
   readonly harm?: string;
+  /** True if the cluster's configuration asks for the feature. Its doubt has a rule, and so a waiver, of its own. */
+  readonly isProperty?: boolean;
+  /**
+   * True if a claim is proved despite the difference, which therefore only informs: the real software would accept and
+   * survive the same, and differs only in its output, or in a choice that it is free to make.
+   */
+  readonly isMinor?: boolean;
   /**
    * True if the difference cannot explain a failure: the command still did its job, or the real software is only
-   * stricter, slower or more random. `grade` asks for no review because of it.
+   * stricter, slower or more random. A failed run then stays FAIL, and `grade` asks for no review.
    */
   readonly isLenient?: boolean;
 }
@@ -43,9 +53,20 @@ export const CERTAIN_BUG = 'certain';
 /** Tags the annotation of a caveat that has `isLenient`. */
 export const LENIENT = 'lenient';
 
+/** A refusal raises no doubt here, because the step or the program that gets it is judged. */
+export function doubtOfCaveat({
+  isMinor,
+  isRefused,
+  isProperty,
+}: NotModelled): 'property' | 'behaviour' | undefined {
+  if (isMinor || isRefused) return undefined;
+  return isProperty ? 'property' : 'behaviour';
+}
+
+/** The words of an annotation that follow the caveat's program. */
 export function qualifiersOf(caveat: Caveat): string[] {
   if ('bug' in caveat) return caveat.isPossible ? [] : [CERTAIN_BUG];
-  return caveat.isLenient ? [LENIENT] : [];
+  return [caveat.isLenient ? LENIENT : '', doubtOfCaveat(caveat) ?? ''];
 }
 
 export function describeCaveat(caveat: Caveat): readonly [string, string, Text] {

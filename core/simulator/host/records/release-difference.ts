@@ -2,10 +2,10 @@
 
 import { msg, type Text } from '../../../base/errors/message.ts';
 import { isVersionInRange, type Release, type VersionRange } from '../release.ts';
-import type { Caveat } from './caveat.ts';
+import type { Caveat, NotModelled } from './caveat.ts';
 
 /** Declared once, for both `noteDifference` and the product's release table (`unmodelledRow`). */
-export interface UnmodelledDifference {
+export interface UnmodelledDifference extends Pick<NotModelled, 'isMinor' | 'isLenient'> {
   readonly product: { readonly name: string; readonly title: string };
   readonly releases: VersionRange;
   /** The name of the caveat, as a noun phrase. */
@@ -14,8 +14,6 @@ export interface UnmodelledDifference {
   readonly what: Text;
   /** The jar, file or page that is the evidence. */
   readonly source: string;
-  /** As in `NotModelled`. */
-  readonly isLenient?: boolean;
 }
 
 export interface NotingSystem {
@@ -35,12 +33,13 @@ export function hasDifference(
 export function noteDifference(sys: NotingSystem, difference: UnmodelledDifference): void {
   if (!hasDifference(sys.release, difference)) return;
 
-  const { product, name, what, isLenient } = difference;
+  const { product, name, what, isMinor, isLenient } = difference;
   const version = sys.release.versions[product.name]!;
   sys.caveat({
     notModelled: name,
     what: msg`[in-release] in ${product.title} ${version}, ${what}`,
-    ...(isLenient && { isLenient }),
+    isMinor,
+    isLenient,
   });
 }
 

@@ -184,6 +184,7 @@ function pauseAfterFailure(sys: System): Promise<unknown> {
   sys.caveat({
     notModelled: msg`[split-retry] the immediate retry of a failed log split`,
     what: msg`[split-retry-pauses] the master pauses for 1 s. A real master retries far more often, which fills the logs`,
+    isMinor: true,
   });
   return sys.sleep(RETRY_MS);
 }

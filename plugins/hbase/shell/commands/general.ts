@@ -40,7 +40,7 @@ export const general: CommandGroup = {
       else if (wanted === 'replication') {
         if (side === 'source' || side === 'sink') {
           const what = msg`[output-without] it is ignored, so the output is unchanged`;
-          shell.sys.caveat({ notModelled: `status 'replication', '${side}'`, what });
+          shell.sys.caveat({ notModelled: `status 'replication', '${side}'`, what, isMinor: true });
         }
         shell.console.line(replicationText(status, shell.sys.clock.wall()));
       } else if (wanted === 'detailed') {

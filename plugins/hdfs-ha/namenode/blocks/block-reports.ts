@@ -121,6 +121,7 @@ export class BlockReports {
         notModelled: msg`[outdated-open-replica] an outdated replica of an open block`,
         what: msg`[real-namenode-marks-corrupt] the real NameNode marks it as corrupt`,
         isLenient: true,
+        isMinor: true,
       });
   }
 

@@ -1,7 +1,7 @@
 /** `NamenodeFsck.Result`: the counters and report of `fsck`, for either replicated or erasure-coded blocks. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { assumeBackport, someValuesOf } from '../../../../core/plugin/internal.ts';
+import { assumeLaterValues } from '../../../../core/plugin/internal.ts';
 import { floatText } from '../../../../core/stdlib/java/index.ts';
 import { isHadoop2, isHadoopSince, linesSince } from '../../../hadoop-common/api.ts';
 
@@ -134,7 +134,7 @@ export class FsckResult {
 
   /** Not `printsLaterValue`, which would ask who started the NameNode instead of the command. */
   private hasValuesOf(release: string): boolean {
-    return isHadoopSince(this.sys, release) || assumeBackport(this.sys, someValuesOf('fsck'));
+    return isHadoopSince(this.sys, release) || assumeLaterValues(this.sys, 'fsck');
   }
 
   private totalSize(): string {

@@ -8,6 +8,7 @@ export const OLD_FSCK_DETAILS: UnmodelledDifference = {
   releases: { before: '3.0' },
   name: msg`[fsck-details] The detailed output of fsck`,
   what: msg`[fsck-details-differ] the lines about individual files and blocks have a different format`,
+  isMinor: true,
   isLenient: true,
   source: '`NamenodeFsck` of 2.7.7, 2.10.2 and 3.0.3',
 };

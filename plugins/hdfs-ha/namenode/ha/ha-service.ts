@@ -97,6 +97,7 @@ export class HAService implements RpcImplementation<HAServiceProtocol> {
     this.core.sys.caveat({
       notModelled: msg`[health-check-user] the permission for health checks`,
       what: msg`[health-check-refused] the real NameNode refuses a failover controller or \`haadmin -checkHealth\` unless the superuser runs it`,
+      isLenient: true,
     });
   }
 

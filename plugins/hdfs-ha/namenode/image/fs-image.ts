@@ -41,6 +41,7 @@ interface SaveOptions {
 const UNSYNCED_IMAGE = {
   notModelled: msg`[unsynced-image] the loss of a new fsimage`,
   what: msg`[image-not-synced] a real NameNode does not sync the image that it saves, so it may not start after this power failure. \`disk: { isolated: true }\` simulates that`,
+  isLenient: true,
 };
 
 export class FSImage {

@@ -64,7 +64,7 @@ export function createAdminHandlers(ns: Namesystem) {
     async refreshSuperUserGroupsConfiguration() {
       ns.log.info(LOGGER, 'Refreshing SuperUser proxy group mapping list ');
       const what = msg`[no-proxy-users] no user acts on behalf of another`;
-      ns.sys.caveat({ notModelled: 'hadoop.proxyuser.*', what });
+      ns.sys.caveat({ notModelled: 'hadoop.proxyuser.*', what, isMinor: true });
       return null;
     },
     async refreshServiceAcl() {

@@ -140,7 +140,9 @@ function send({ shell, fail }: BuiltinCall, target: string, choice: ParsedSignal
   if (pids[0]! <= 0) throw new NotModelled('process groups');
 
   const reachesProcessGroup = isSpec && shell.interactive;
-  if (!reachesProcessGroup) for (const pid of pids) noteSharedPid(shell.sys, pid, choice);
+  if (!reachesProcessGroup)
+    for (const pid of pids)
+      noteSharedPid(shell.sys, pid, choice, isSpec || shell.jobs.byPid(pid) !== undefined);
 
   const reasons = pids.map((pid) => failureOf(() => sendSignal(shell.sys, pid, choice)));
   return reasons.includes(undefined) ? 0 : fail(1, `(${pids.at(-1)}) - ${reasons.at(-1)}`);

@@ -1,11 +1,7 @@
 /** The actions of `yarn application`. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import {
-  assumeBackport,
-  isVersionInRange,
-  someValuesOf,
-} from '../../../../core/plugin/internal.ts';
+import { assumeLaterValues, isVersionInRange } from '../../../../core/plugin/internal.ts';
 import type { CommandLine } from '../../../../core/stdlib/java/index.ts';
 import { parseJavaInt } from '../../../../core/stdlib/java/index.ts';
 import { FAILED, isHadoopSince, JavaException } from '../../../hadoop-common/api.ts';
@@ -167,7 +163,7 @@ const LATER_FIELDS = [
 function missingReportFields(sys: System): readonly string[] {
   const { hadoop } = sys.release.versions;
   if (hadoop === undefined || isVersionInRange(hadoop, { since: '2.8' })) return [];
-  return assumeBackport(sys, someValuesOf('yarn application -status')) ? [] : LATER_FIELDS;
+  return assumeLaterValues(sys, 'yarn application -status') ? [] : LATER_FIELDS;
 }
 
 export function isValidId(parse: (text: string) => unknown, text: string): boolean {

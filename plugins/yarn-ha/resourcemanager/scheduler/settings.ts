@@ -87,7 +87,7 @@ function noteUnenforced(sys: System, conf: Configuration): void {
     const value = conf.get(name)?.trim() ?? '';
     if (value === '') continue;
     const what = UNENFORCED.find(([keys, matters]) => keys.test(name) && matters(value, conf))?.[2];
-    if (what !== undefined) sys.caveat({ notModelled: name, what });
+    if (what !== undefined) sys.caveat({ notModelled: name, what, isProperty: true });
   }
 }
 

@@ -79,7 +79,8 @@ describe('the reporters', () => {
     expect(report).toMatchObject({ passed: false, scenarios: [{ verdict: 'unknown' }] });
     expect(read('r.xml')).toMatch(/<failure [^>]*type="unknown"/);
     expect(read('r.tap')).toMatch(/^not ok 1/m);
-    for (const file of ['r.json', 'r.xml', 'r.tap']) expect(read(file)).toContain('absent-programs');
+    for (const file of ['r.json', 'r.xml', 'r.tap'])
+      expect(read(file)).toContain('absent-programs');
     expect(read('r.xml') + read('r.tap')).not.toMatch(/<skipped|# SKIP/);
   });
 
@@ -97,7 +98,9 @@ describe('the reporters', () => {
 
 describe('a waiver', () => {
   test('on a step does not cover another step', async () => {
-    const text = scenario(`[{ host: m1, run: psql || true, ${WAIVER} }, { host: m2, run: psql || true }]`);
+    const text = scenario(
+      `[{ host: m1, run: psql || true, ${WAIVER} }, { host: m2, run: psql || true }]`,
+    );
     expect((await play(text)).verdict).toBe('unknown');
   });
 

@@ -23,7 +23,7 @@ test('configure is validated at load time, and suggests the nearest spelling', a
   expect(code).toBe(2);
 });
 
-test('configure warns about misspelt properties', async () => {
+test('configure rejects misspelt properties', async () => {
   const { stdout, stderr } = await quorate(['validate', 'test/fixtures/configure/misspelt.yaml']);
   expect(stdout + stderr).toContain('did you mean `dfs.replication`?');
   expect(stdout + stderr).toContain('did you mean `syncLimit`?');

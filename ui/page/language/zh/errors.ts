@@ -342,6 +342,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '`{name}`: {why}',
     '请改正这个值。要测试有误的文件，请用 `write` 步骤创建它。',
   ],
+  'cluster/misspelt': [
+    '`{name}` 很可能拼写有误；{suggestion}',
+    '请改正。如果确实要这样拼写，请在集群中添加 `without: { warning: {warning}, because: … }`。',
+  ],
   'cluster/conf-folder': [
     '文件夹 `{path}` 中没有已加载插件的配置文件',
     '请使用 `etc/hadoop` 这样的文件夹，或以文件名为键的映射。',
@@ -560,7 +564,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/serving-incomplete': [
     '客户端只证实了其中一部分：{why}',
-    '如果其余部分很重要，请用命令或工作负载来测试。',
+    '请解决这个问题。或者用命令或工作负载测试其余部分，并用 `without` 豁免这条提示。',
   ],
   'check/no-spare-for-jobs': [
     '{total} 个 NodeManager 中只有 {able} 个同时具备 MapReduce 的 jar 包、`mapreduce_shuffle` 和供 ApplicationMaster 使用的 {neededMb} MB 内存，因此 MapReduce 作业没有备用节点',
@@ -576,6 +580,14 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/not-verified': ['无法证实它：{why}', '请解决上述原因，或用 `without` 豁免这条提示。'],
   'check/known-bug': ['{bug}', '请避开这个缺陷，或在 `software` 中选择已修复它的版本。'],
+  'check/ignored-property': [
+    '模拟会忽略 {properties}，因此真实集群的结果可能不同',
+    '请删除测试不需要的属性。若接受这一风险，请在集群中添加 `without: { warning: check/ignored-property, because: … }`。',
+  ],
+  'check/not-modelled': [
+    '{features}',
+    '请避开这种情况。如果 `quorate compare` 表明它没有影响，请在该步骤中添加 `without: { warning: check/not-modelled, because: … }`。',
+  ],
   'check/unconfirmed-release': [
     '{releases} 的模拟从未与真实软件对比过；本次运行通过，真实软件仍可能失败',
     '请用 `quorate compare` 检验该场景。若接受这一风险，请在集群中添加 `accepted-releases: [{entries}]`。',

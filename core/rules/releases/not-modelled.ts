@@ -1,0 +1,57 @@
+/** The run has met something that is not modelled, and at which the real software may refuse or fail. */
+
+import { joinTexts, type Text } from '../../base/errors/message.ts';
+import type { Example, Rule } from '../rule.ts';
+
+export interface UnmodelledFeature {
+  readonly name: string;
+  /** A clause that names the feature, and says what the real software would do. */
+  readonly description: Text;
+  /** It cannot explain a failure. */
+  readonly isLenient?: boolean | undefined;
+}
+
+declare module '../../base/observation.ts' {
+  interface Observations {
+    'behaviour-not-modelled': { features: readonly UnmodelledFeature[] };
+  }
+}
+
+export const notModelled: Rule = {
+  code: 'check/not-modelled',
+  effect: 'doubts',
+  message: '{features}',
+  hint: 'Avoid that case. If `quorate compare` shows that it does no harm, add `without: { warning: check/not-modelled, because: … }` to the step.',
+  judge: {
+    'behaviour-not-modelled': ({ features }) => ({
+      facts: {
+        features: joinTexts(
+          features.map(({ description }) => description),
+          '; ',
+        ),
+      },
+      mayCauseFailure: features.some(({ isLenient }) => !isLenient),
+    }),
+  },
+};
+
+export function examples(): Example[] {
+  return [
+    {
+      shows: 'a real host might have the mount',
+      scenario: `
+        timeline:
+          - { host: m1, run: mountpoint /tmp || true }
+      `,
+      gives: { says: 'mount is not modelled' },
+    },
+    {
+      shows: 'only the output differs',
+      scenario: `
+        timeline:
+          - { host: m1, run: echo ls / | zkCli.sh }
+      `,
+      gives: 'nothing',
+    },
+  ];
+}

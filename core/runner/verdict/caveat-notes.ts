@@ -1,0 +1,60 @@
+/** Observes the caveats of a run, each at the step that led to it. */
+
+import { messageAt } from '../../base/errors/message.ts';
+import { groupBy } from '../../base/util/lists.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
+import { withAddedNotes } from '../../result/stored-notes.ts';
+import { noteKey, notesOn } from '../../rules/judge.ts';
+import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
+
+export function withCaveatsNoted(result: ScenarioResult, scenario: ScenarioModel): ScenarioResult {
+  const { caveats = [] } = result;
+  const placeOf = (caveat: CaveatResult): Span =>
+    stepThatSets(caveat, scenario)?.at ??
+    stepBefore(caveat, result, scenario)?.at ??
+    scenario.clusterAt ??
+    scenario.at;
+
+  const ofBugs = caveats
+    .filter(({ kind }) => kind === 'known-bug')
+    .flatMap((bug) => {
+      const met = { description: messageAt(bug, 'text'), isCertain: bug.isCertain === true };
+      return notesOn({ kind: 'bug-met', ...met }, { title: bug.name, at: placeOf(bug) }, scenario);
+    });
+
+  // A rule has one note for each place, and a vendor's files set dozens of ignored properties.
+  const ofDoubts = groupBy(
+    caveats.filter(({ doubt }) => doubt),
+    (caveat) => noteKey({ code: caveat.doubt, at: placeOf(caveat) }),
+  ).flatMap((group) => {
+    const first = group[0]!;
+    const kind = first.doubt === 'property' ? 'properties-ignored' : 'behaviour-not-modelled';
+    const features = group.map((caveat) => ({ ...caveat, description: messageAt(caveat, 'text') }));
+    return notesOn({ kind, features }, { title: first.program, at: placeOf(first) }, scenario);
+  });
+
+  return withAddedNotes(result, [...ofBugs, ...ofDoubts]);
+}
+
+/** A daemon meets a property only at its next start, which is a later step. */
+function stepThatSets({ name }: CaveatResult, { timeline }: ScenarioModel) {
+  return allSteps(timeline).find(
+    (step) => step.verb === 'configure' && Object.hasOwn(step.set, name),
+  );
+}
+
+/** Returns the last step of the timeline that had begun when the run met the caveat. */
+function stepBefore(
+  { atMs }: CaveatResult,
+  { steps }: ScenarioResult,
+  { timeline }: ScenarioModel,
+) {
+  const leafSteps = allSteps(timeline).filter((step) => !('steps' in step));
+  return steps
+    .filter(({ startMs, setup }) => !setup && startMs <= atMs)
+    .flatMap(
+      ({ file, line }) => leafSteps.find(({ at }) => at.file === file && at.line === line) ?? [],
+    )
+    .at(-1);
+}

@@ -1,0 +1,58 @@
+/**
+ * Judges the unknown properties and classes that a user has written into a scenario or cluster file. A typo is an error.
+ * Any other name may be a real one that Quorate does not know, so the run goes ahead, but cannot pass.
+ *
+ * The same name in a configuration file is a fact about the cluster, and only gets a warning. The cluster's `without`
+ * turns off that warning, and with it both the error and the doubt.
+ */
+
+import { messageAt } from '../../base/errors/message.ts';
+import { isTypoOf } from '../../plugin/values/names.ts';
+import { type ProblemSink, report } from '../../plugin/values/problem.ts';
+import type { Problem } from '../../plugin/values/source.ts';
+import type { LocatedNote } from '../../result/note.ts';
+import { notesOn } from '../../rules/judge.ts';
+import { allSteps, type ClusterModel, type Step } from '../model.ts';
+
+interface CheckedCluster {
+  readonly model: ClusterModel;
+  readonly warnings: readonly Problem[];
+  readonly without: ReadonlySet<string>;
+}
+
+/** @param meant the nearest known name */
+export function withSuspect(warning: Problem, name: string, meant: string | undefined): Problem {
+  return { ...warning, suspect: { name, isTypo: meant !== undefined && isTypoOf(name, meant) } };
+}
+
+export function rejectTypos(warnings: readonly Problem[], sink: ProblemSink): void {
+  for (const warning of warnings) {
+    const { code, suspect, at } = warning;
+    if (!suspect?.isTypo) continue;
+    const facts = { name: suspect.name, suggestion: messageAt(warning, 'hint')!, warning: code };
+    report(sink, 'cluster/misspelt', facts, at);
+  }
+}
+
+/** Rejects the typos of `configure` steps, and returns the notes on all other unknown names. */
+export function judgeSuspectNames(
+  { model, warnings, without }: CheckedCluster,
+  steps: readonly Step[],
+  sink: ProblemSink,
+): LocatedNote[] {
+  // A step may change or remove a misspelt property that the cluster's files have.
+  const isInFiles = (name: string) =>
+    model.hosts.some(({ conf }) =>
+      Object.values(conf).some(({ keys }) => Object.hasOwn(keys, name)),
+    );
+  const ofSteps = allSteps(steps)
+    .flatMap((step) => (step.verb === 'configure' ? step.warnings : []))
+    .filter(({ code, suspect }) => suspect && !without.has(code) && !isInFiles(suspect.name));
+  rejectTypos(ofSteps, sink);
+
+  return [...warnings, ...ofSteps].flatMap(({ suspect, at }) =>
+    suspect
+      ? notesOn({ kind: 'properties-ignored', features: [suspect] }, { title: 'conf', at })
+      : [],
+  );
+}
