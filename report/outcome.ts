@@ -175,9 +175,16 @@ function idleInvariantNotes(scenario: ScenarioReport): string[] {
   return [`${pluralize(names.length, 'invariant')} had nothing to check: ${names.join(', ')}`];
 }
 
+/** Leaves out the stop order, which is listed as an assumption, and what a note of a strict run repeats in full. */
+export function shownCaveats({ caveats = [], isStrict }: ScenarioReport): CaveatResult[] {
+  return caveats.filter(
+    (caveat) => !isStopOrder(caveat) && !(isStrict && caveat.doubt === 'behaviour'),
+  );
+}
+
 /** Where a real cluster may behave differently. */
 function fidelityNotes(scenario: ScenarioReport, isWhole: boolean): string[] {
-  const caveats = (scenario.caveats ?? []).filter((caveat) => !isStopOrder(caveat));
+  const caveats = shownCaveats(scenario);
   const cappedTimes = (scenario.capped ?? []).filter(({ isDefault }) => isWhole || !isDefault);
   const syncs = scenario.decisiveSyncs ?? [];
 

@@ -13,10 +13,11 @@ import {
   outcomeOf,
   placedText,
   type RunStatus,
+  shownCaveats,
   testCaseName,
 } from '../outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from '../reporter.ts';
-import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
+import { formatAssumptions } from '../summary/assumptions.ts';
 import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
 import { formatNote } from '../text/style.ts';
 import { TextReporter } from './text-reporter.ts';
@@ -94,8 +95,8 @@ class DotReporter extends TextReporter {
   /** Prints each caveat once, with the first scenario that has it. */
   private printCaveats(scenarios: readonly ScenarioReport[]): void {
     const occurrences = scenarios.flatMap((scenario) =>
-      (scenario.caveats ?? [])
-        .filter((caveat) => !this.info?.isNotedFor?.(caveat, scenario) && !isStopOrder(caveat))
+      shownCaveats(scenario)
+        .filter((caveat) => !this.info?.isNotedFor?.(caveat, scenario))
         .map((caveat) => ({ scenario, caveat })),
     );
     for (const { scenario, caveat } of uniqueBy(occurrences, (entry) => entry.caveat.name))

@@ -11,11 +11,11 @@ import {
   MAX_LISTED,
   type NoteLine,
   runNotes,
+  shownCaveats,
   shownNotes,
   toNoteLine,
 } from '../outcome.ts';
 import type { RunInfo, ScenarioReport } from '../reporter.ts';
-import { isStopOrder } from './assumptions.ts';
 import { formatHosts } from './roles.ts';
 
 const IN_RELEASE = 'in-release';
@@ -24,9 +24,8 @@ export function shortNotes(
   scenario: ScenarioReport,
   isNoted: RunInfo['isNotedFor'] = () => false,
 ): NoteLine[] {
-  const { caveats = [] } = scenario;
   const locatedNotes = shownNotes(scenario);
-  const newCaveats = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
+  const newCaveats = shownCaveats(scenario).filter((caveat) => !isNoted(caveat, scenario));
   return [
     ...groupBy(locatedNotes, kindOfNote).map(sharedLine),
     ...groupBy(newCaveats, kindOfCaveat).map((group) => ({
