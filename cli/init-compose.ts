@@ -25,7 +25,7 @@ export { runsHadoop } from '../features/services/compose/convert.ts';
 
 const MAX_FLOW_LENGTH = 90;
 const SYNCED_NOTE =
-  'The power failures in the scenarios are `synced`. Remove that once the cluster has an isolated disk.';
+  'The power failure in writes.yaml is `synced`. Remove that once the cluster has an isolated disk.';
 const WRITES_SCENARIO = 'writes.yaml';
 
 interface ComposeProject {
@@ -66,7 +66,7 @@ export async function composeProject(
 
   append(CLUSTER_FILE, diskSection(), formatData(cluster));
   append('healthy.yaml', formatData({ steps: recoverySteps(converted) }));
-  append('first.yaml', formatData({ timeline: faultSteps(converted, isSynced) }));
+  append('first.yaml', formatData({ timeline: faultSteps(converted) }));
   append('first.yaml', parts.get(loaded ? 'with-workload.txt' : 'without-workload.txt')!);
   if (loaded) files.set(WRITES_SCENARIO, parts.get(WRITES_SCENARIO)!);
   files.set(
@@ -76,7 +76,7 @@ export async function composeProject(
 
   const images = converted.images.join(', ');
   const notes = [`Quorate pulls and builds nothing. The test needs these images: ${images}.`];
-  if (isSynced) notes.push(SYNCED_NOTE);
+  if (isSynced && loaded) notes.push(SYNCED_NOTE);
   return { files, converted, prerequisites: prerequisitesOf({ packages: [], notes }) };
 }
 

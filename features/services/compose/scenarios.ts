@@ -8,13 +8,13 @@ import { healthSteps } from './stages.ts';
 const MEMBER = '${{ member }}';
 const RECOVERY = { use: './healthy.yaml' };
 
-/** Each member in turn is killed, cut off and powered off. @param isSynced whether power cuts spare unsynced data */
-export function faultSteps({ members }: ConvertedProject, isSynced: boolean): Plain[] {
+/** Each member in turn is killed, cut off and powered off. No client writes, so the power cut claims nothing about data. */
+export function faultSteps({ members }: ConvertedProject): Plain[] {
   return members.map(({ name, services }) => {
     const faults = [
       { fault: 'kill', process: name, host: MEMBER },
       { fault: 'partition', between: [MEMBER, 'rest'] },
-      { fault: 'power-off', host: MEMBER, ...(isSynced && { synced: true }) },
+      { fault: 'power-off', host: MEMBER, synced: true },
     ];
     const steps = faults.flatMap((fault) => [
       fault,

@@ -21,14 +21,12 @@ timeline:
     steps:
       - { heal: everything }
       - { expect: { role: Mongod, host: old, is: secondary }, within: 1m }
-      - { wait: 30s, as: settled } # in strict mode, a recovery must last this long
+      - { wait: 30s, as: settled } # a recovery must last this long
       - expect:
           measure: users.acknowledged-writes
           since: settled
           is: at least 5
-          # Strict mode would otherwise watch the check for another 30 s.
-          without: &final { warning: check/did-not-last, because: the clients stop here }
         within: 1m
 
 # Checked once, after the timeline ends.
-eventually: { measure: users.lost, is: 0, without: *final }
+eventually: { measure: users.lost, is: 0 }
