@@ -15,13 +15,20 @@ interface HasWaivers {
   readonly waivers?: readonly Waiver[] | undefined;
 }
 
+/**
+ * Both say that a check has stopped being true. Which one a run gets depends on whether the check had reacted to the
+ * fault by then, and so on the seed. A waiver of either therefore covers both.
+ */
+const CODES_OF_FALL: readonly string[] = ['check/did-not-last', 'check/false-later'];
+
 /** Returns the narrowest waiver of a note. */
 export function findWaiver(
   { waivers = [] }: HasWaivers,
   code: string,
   at: Span,
 ): Waiver | undefined {
-  const ofCode = waivers.filter((waiver) => waiver.code === code);
+  const codes = CODES_OF_FALL.includes(code) ? CODES_OF_FALL : [code];
+  const ofCode = waivers.filter((waiver) => codes.includes(waiver.code));
   return (
     ofCode.find(({ covers }) => covers?.some((part) => contains(part, at))) ??
     ofCode.find(({ covers }) => !covers)
