@@ -8,6 +8,7 @@
 name: running formatZK while the ZKFCs are up leaves two active NameNodes
 cluster: ./cluster.yaml
 let: { old: active NameNode, new: standby NameNode }
+without: { warning: check/known-bug, because: this is about what follows a format that returns }
 timeline:
   - name: the command refuses, as often as it can
     host: new

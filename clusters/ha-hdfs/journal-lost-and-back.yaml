@@ -28,7 +28,6 @@ timeline:
       host: m3
       since: back
       times: 0
-      without: { warning: check/false-later, because: this lasts only until the next segment }
     note: it is there, and nobody writes to it
 
   - name: the next segment takes it in again

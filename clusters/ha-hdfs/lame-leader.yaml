@@ -17,9 +17,7 @@ timeline:
   - { host: all, run: zkServer.sh start, exit: [0, 1] }
   - expect:
       - { count: active NameNode, is: 1 }
-      - count: standby NameNode
-        is: 1
-        without: { warning: check/held-before-fault, because: the same controller may win again }
+      - { count: standby NameNode, is: 1 }
     within: 30s
     for: 30s # the other side takes over only once the old session has expired
   - { host: m3, run: hdfs dfs -ls -C /, expect: "/before\n/meanwhile" }

@@ -4,6 +4,7 @@
 name: a NameNode with a new address can take over
 cluster: ./cluster.yaml
 start: running
+uptime: 1m # so that no JVM still has the old address from its start
 let: { old: active NameNode, moved: standby NameNode }
 timeline:
   - { host: m3, run: echo data | hdfs dfs -put - /file }

@@ -14,8 +14,6 @@ timeline:
   - { host: all, run: zkServer.sh start }
   - expect:
       - { count: active NameNode, is: 1 }
-      - count: standby NameNode
-        is: 1
-        without: { warning: check/held-before-fault, because: the same controller may win again }
+      - { count: standby NameNode, is: 1 }
     within: 60s
   - { host: m3, run: hdfs dfs -ls /, expect: { output: { contains: /without-zookeeper } } }

@@ -4,6 +4,7 @@
 name: a rolling restart of HBase while a client writes
 cluster: ./cluster.yaml
 workloads: { rows: { workload: hbase/rows, regions: 6, every: 2s, host: m2 } }
+without: { warning: check/known-bug, because: the bug only misplaces or delays a region }
 timeline:
   - { wait: 10s }
   - host: m1

@@ -19,11 +19,6 @@ timeline:
       role: NodeManager
       host: m3
       is: registered
-      without:
-        {
-          warning: check/held-before-fault,
-          because: a paused node keeps its state; the list below shows that it is back,
-        }
     within: 3s
   - { host: m1, run: yarn --daemon start nodemanager }
   - host: m1

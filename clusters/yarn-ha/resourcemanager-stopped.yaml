@@ -15,11 +15,6 @@ timeline:
   - expect:
       count: registered NodeManager
       is: 3
-      without:
-        {
-          warning: check/held-before-fault,
-          because: the takeover can come before any node's next heartbeat,
-        }
     within: 95s
     since: takeover
   - { host: old, run: yarn --daemon start resourcemanager }

@@ -5,6 +5,7 @@
 name: a leader with a full disk steps down, and rejoins once space is freed
 cluster: ./cluster.yaml
 let: { old: leader QuorumPeerMain, others: each follower QuorumPeerMain }
+without: { warning: check/known-bug, because: the server is not restarted }
 timeline:
   - { host: old, run: zkCli.sh create /orders 1 }
   - { fault: disk, host: old, is: full, as: full }

@@ -11,8 +11,6 @@ timeline:
   - expect:
       count: leader QuorumPeerMain
       is: 1
-      without:
-        { warning: check/held-before-fault, because: the seed decides whether one of them led }
     within: 10s
     for: 10s
   - { host: c1, run: zkCli.sh set /orders 2 }

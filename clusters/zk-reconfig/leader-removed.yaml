@@ -3,6 +3,7 @@
 # transactions as the new leader, and follows it as a non-voter. There is no election.
 name: a removed leader hands over without an election
 cluster: ./cluster.yaml
+without: { warning: check/known-bug, because: the step accepts a lost response }
 timeline:
   - { host: m1, run: zkCli.sh create /orders 1 }
   - expect: { role: QuorumPeerMain, host: m2, is: leader }
