@@ -49,6 +49,7 @@ import { goalAlreadyMet } from './vacuous/goal-already-met.ts';
 import { heldBeforeFault } from './vacuous/held-before-fault.ts';
 import { heldOnlyAtFirst } from './vacuous/held-only-at-first.ts';
 import { hiddenFailure } from './vacuous/hidden-failure.ts';
+import { misspeltSubject } from './vacuous/misspelt-subject.ts';
 import { neverTriggered } from './vacuous/never-triggered.ts';
 import { noChecks } from './vacuous/no-checks.ts';
 import { nothingToCheck } from './vacuous/nothing-to-check.ts';
@@ -122,6 +123,7 @@ export const CORE_RULES = [
   heldBeforeFault,
   heldOnlyAtFirst,
   hiddenFailure,
+  misspeltSubject,
   neverTriggered,
   noChecks,
   nothingToCheck,

@@ -54,7 +54,7 @@ export function isTypoOf(name: string, meant: string): boolean {
 }
 
 /** Edit distance in which swapped letters count as one edit, as in `rnu` for `run`. */
-function spellingDistance(a: string, b: string): number {
+export function spellingDistance(a: string, b: string): number {
   const sortedLetters = (word: string) => [...word].sort().join('');
   const edits = distance(a, b);
   return edits === 2 && sortedLetters(a) === sortedLetters(b) ? 1 : edits;

@@ -18,6 +18,7 @@ import type { ScenarioModel } from '../model.ts';
 import { STAGES_BEFORE_RUNNING, type UptimeSetting } from '../uptime.ts';
 import { checkExercise } from './exercise.ts';
 import { type FailsSource, readFails } from './fails.ts';
+import { observeMisspeltAbsences } from './misspelt-absences.ts';
 import { readNemesis } from './nemesis.ts';
 import { Scope } from './scope.ts';
 import type { ScopeContext, StepSources } from './scope-context.ts';
@@ -119,6 +120,8 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   observeSingleBraces([...files.values()], startState.setup, scope);
   observeMatrix(unexpanded, scope);
   notes.push(...judgeSuspectNames(source.cluster, [...startState.setup, ...timeline], scope));
+  const steps = [...startState.setup, ...timeline, ...eventually.flatMap((goal) => goal.steps)];
+  observeMisspeltAbsences(steps, { always, never, whenever, sometimes }, scope);
 
   const givenAt = ({ name, at }: Param) => (source.given.has(name) ? at : undefined);
   observeParams(unexpanded, source.params, givenAt, scope);

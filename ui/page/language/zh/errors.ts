@@ -596,6 +596,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '它统计的是主机 `{name}`；如果统计同名角色，检查不会通过',
     '要统计进程，请写 `each {name}`。',
   ],
+  'check/misspelt-subject': [
+    '它期望 `{name}` 不存在，但其他步骤只提到 `{meant}`',
+    '请改正拼写。如果它本来就不应存在，请在 `without` 中说明。',
+  ],
   'check/unknown-subject': [
     '本次运行中从未存在过{kind} `{name}`',
     '请检查拼写。如果它本来就不应存在，请在 `without` 中说明。',
