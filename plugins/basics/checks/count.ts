@@ -159,10 +159,12 @@ function countRole(
   const isAnywhere = !options.host || world.hosts(options.host).length > 1;
   const isDeposed =
     countsLeaders && isAnywhere && seen > 0 && !counted.some((view) => world.leads(view));
+  // An election ends by itself. But "none on these hosts" claims that it has a certain outcome.
+  const excludesHosts = seen === 0 && (!isAnywhere || options.except !== undefined);
 
   return {
     holds,
-    isTransient: isTransientCount(selector, seen, world),
+    isTransient: !excludesHosts && isTransientCount(selector, seen, world),
     doubt: isDeposed ? deposedDoubt(counted, world.test(options.is, 0)) : undefined,
     get absent() {
       return processesOf(world, role).length === 0 ? `no ${role} was running` : undefined;
