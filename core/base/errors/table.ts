@@ -55,7 +55,6 @@ export const ERRORS = {
   'machine/no-such-directory': {
     message: 'cannot inject the `disk` fault: `{directory}` does not exist on {host}',
     hint: 'Correct `dir`, or create the directory in an earlier step.',
-    exit: 3,
   },
   'machine/trapped': {
     message: '{process} on {host} used {api}, which is not available on a simulated host',

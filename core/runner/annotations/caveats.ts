@@ -16,6 +16,7 @@ import { CERTAIN_BUG, LENIENT } from '../../simulator/host/records/caveat.ts';
 import { DIAGRAM_TAG } from '../../simulator/host/records/diagram.ts';
 import { HIT_CALL_TAG } from '../../simulator/host/records/hit-call.ts';
 import { OBSERVATION_TAG } from '../../simulator/host/records/observations.ts';
+import { OPENED_PORT_TAG } from '../../simulator/host/records/opened-ports.ts';
 import { OPTIONAL_SYNC_TAG } from '../../simulator/host/records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
 import { TEAR_TAG } from '../../simulator/host/records/torn-writes.ts';
@@ -29,6 +30,7 @@ const OTHER_TAGS = [
   DIAGRAM_TAG,
   HIT_CALL_TAG,
   OBSERVATION_TAG,
+  OPENED_PORT_TAG,
   OPTIONAL_SYNC_TAG,
   RAN_OUT_TAG,
   TEAR_TAG,

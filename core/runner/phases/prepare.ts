@@ -147,7 +147,7 @@ function endOnFailure(timelineRun: TimelineRun, names: readonly string[]): void 
       at: timelineRun.currentAt,
       actual: names[record.lane],
       about: record,
-      exit: 3,
+      exit: error.exit,
       hint: messageAt(error, 'hint'),
     });
   });

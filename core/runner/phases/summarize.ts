@@ -16,6 +16,7 @@ import { withHitCalls } from '../annotations/hit-calls.ts';
 import { notesOfHosts } from '../annotations/observations.ts';
 import { collectSyncEffects } from '../annotations/optional-syncs.ts';
 import { observeSimulatedTears } from '../annotations/torn-writes.ts';
+import { observeUnusedPorts } from '../annotations/unused-ports.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
@@ -28,6 +29,7 @@ export function summarize(
   failure: Failure | undefined,
 ): ScenarioResult & WatchEvidence {
   observeSimulatedTears(annotations, timelineRun);
+  if (!failure && options.executor !== 'real') observeUnusedPorts(annotations, timelineRun);
 
   const { registry, measures } = timelineRun;
   const exercised = timelineRun.judge.withdrawn;

@@ -7,6 +7,7 @@ import type { PlainValue } from '../../kernel/codec.ts';
 import { hashToInt } from '../../kernel/random.ts';
 import { millisToMicros, SECOND } from '../../kernel/time.ts';
 import type { Process } from '../process/process.ts';
+import { annotateOpenedPort } from '../records/opened-ports.ts';
 import { SystemError } from '../system.ts';
 import { EPHEMERAL_PORTS, FIRST_EPHEMERAL_PORT, type LocalNetwork } from './local-network.ts';
 import { ANY_ADDRESS, acceptsAddress } from './names.ts';
@@ -66,6 +67,7 @@ export class Datagrams {
 
     const socket = { ...wanted, port, groups: new Set<string>(), bufferedBytes: 0 };
     this.sockets.add(socket);
+    annotateOpenedPort(this.stack.lane, port);
     return socket;
   }
 

@@ -8,6 +8,7 @@ import { hashToInt } from '../../kernel/random.ts';
 import { MILLISECOND, millisToMicros } from '../../kernel/time.ts';
 import { type EventRef, withReason } from '../../kernel/trace.ts';
 import type { Process } from '../process/process.ts';
+import { annotateOpenedPort } from '../records/opened-ports.ts';
 import { emitTimeout } from '../records/timeout.ts';
 import {
   type Connection,
@@ -116,6 +117,8 @@ export class NetworkStack implements LocalNetwork {
     if (address !== undefined && this.names.hostAt(address) !== this.self) {
       throw new SystemError('EADDRNOTAVAIL', `${options.address}:${bound}`);
     }
+
+    annotateOpenedPort(this.lane, bound);
     return this.listeners.add(bound, {
       owner,
       accept,

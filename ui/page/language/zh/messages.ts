@@ -1925,6 +1925,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
 
   // Options of faults that have no effect
   'fault-option-ignored': '`{1}` 不起作用，因为{2}',
+  'port-never-opened': '没有任何进程监听过该端口',
   'remove-option': '请删除它，或另写一个步骤。',
   'disk-state-is': '磁盘的状态是 `{1}`',
   'between-selects-links': '链路已由 `between` 选定',
