@@ -93,6 +93,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
       'tools/combinations/health/agreement/main.ts',
     ],
   },
+  'combinations:verdicts': {
+    about: 'check that true claims pass by default, and that their broken copies do not',
+    usage: 'SEED COUNT [--from N] [--only LABEL]',
+    command: [...STRIP_TYPES, '--max-semi-space-size=64', 'tools/combinations/verdicts/main.ts'],
+  },
   differential: {
     about: 'compare the simulated shell and its tools with the real ones on generated scripts',
     usage: 'GRAMMAR SEED COUNT',

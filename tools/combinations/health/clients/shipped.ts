@@ -32,7 +32,7 @@ export const SHIPPED: readonly ShippedCluster[] = [
   { name: 'full-stack', hostsByRole: { ...HDFS, ...YARN, ...HBASE } },
 ];
 
-const ZK_CLI = 'zkCli.sh -server m1,m2,m3';
+export const ZK_CLI = 'zkCli.sh -server m1,m2,m3';
 /** The superuser owns the root directory. */
 export const HDFS_ADMIN = 'HADOOP_USER_NAME=$(hdfs dfs -stat %u /) hdfs';
 const JOB = 'yarn jar $HADOOP_HOME/share/hadoop/mapreduce/*-examples-*.jar pi 1 1';
