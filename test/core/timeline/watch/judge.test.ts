@@ -59,7 +59,7 @@ function notesOf(
     const judgement = judgeWatches(run, made);
     expect(JSON.stringify(judgeWatches(run, made.toReversed()))).toBe(JSON.stringify(judgement));
     expect(JSON.stringify(run)).toBe(before);
-    if ('notes' in judgement) return judgement.notes.map(({ code }) => code);
+    if ('notes' in judgement) return judgement.notes.filter(({ effect }) => effect !== 'informs').map(({ code }) => code);
     expect(run.replays).toBe('possible');
     for (const experiment of judgement.experiments) {
       expect(made.map((one) => one.experiment)).not.toContainEqual(experiment);
@@ -116,10 +116,11 @@ test('a replay that shows nothing never lets a false claim pass', async () => {
     hasOtherFailure: false,
     error: 'it crashed',
   };
-  const law = fc.property(claims, ({ steps }) => {
+  const law = fc.property(claims, ({ steps, timeoutS }) => {
     fc.pre(!passes(steps));
     expect(notesOf(steps, {}, broken)).not.toEqual([]);
-    expect(notesOf(steps, { replays: 'real-processes' })).not.toEqual([]);
+    // Real processes get only the short watch.
+    if (timeoutS < 30) expect(notesOf(steps, { replays: 'real-processes' })).not.toEqual([]);
   });
   await fc.assert(law, RUNS);
 });

@@ -106,7 +106,7 @@ test("an edited expectation in the user's own stage is unconfirmed", async () =>
 });
 
 test('the wording of a warning about a `configure` step counts only in the fingerprint of 0.1.6', async () => {
-  const step = '  - { configure: zoo.cfg, host: m1, set: { tickTimee: 1 } }\n';
+  const step = '  - { configure: zoo.cfg, host: m1, set: { tickTimeMs: 1 } }\n';
   const { root } = tempProject({ 'a.yaml': `cluster: { hosts: [m1] }\ntimeline:\n${step}` });
   const scenario = (await loadScenarios([join(root, 'a.yaml')])).scenarios[0]!;
   const timeline = scenario.timeline.map((own) =>
@@ -115,7 +115,7 @@ test('the wording of a warning about a `configure` step counts only in the finge
       : own,
   );
   expect(scenarioFingerprint({ ...scenario, timeline })).toBe(scenarioFingerprint(scenario));
-  expect(fingerprintsWithSentences(scenario)).toEqual(['6efd9d443dc4e6e2578df02ba8ed6abe']);
+  expect(fingerprintsWithSentences(scenario)).toEqual(['7b795f7fadda1e30cc1e098785d11727']);
 });
 
 /** The fingerprints of a scenario whose fault, check and workload have these options. */
