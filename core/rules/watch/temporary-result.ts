@@ -1,7 +1,7 @@
 /**
  * A command that only reads has given the expected result, but gave another when the watch repeated it in a replay
- * without the later steps. It came in the middle of the timeline, or showed a state such as safe mode. Its author may
- * thus have meant only that moment, so nothing is refuted, as it is in result-changed.ts.
+ * without the later steps. It came in the middle of the timeline, so its author may have meant only that moment, and
+ * nothing is refuted, as it is in result-changed.ts. The normal end of a job or a phase is no such change.
  */
 
 import type { Text } from '../../base/errors/message.ts';
@@ -29,12 +29,12 @@ export const temporaryResult: Rule = {
 export function examples(): Example[] {
   return [
     {
-      shows: 'safe mode has ended',
+      shows: 'a leader has stepped down',
       observation: {
         kind: 'interim-query-repeated',
-        change: { afterUs: 31 * SECOND, saw: 'Safe mode is OFF' },
+        change: { afterUs: 31 * SECOND, saw: 'Mode: follower' },
       },
-      gives: { says: 'by itself 31 s later: Safe mode is OFF' },
+      gives: { says: 'by itself 31 s later: Mode: follower' },
     },
     {
       shows: 'the result has lasted',

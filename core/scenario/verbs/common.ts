@@ -44,7 +44,7 @@ export const COMMON_STEP_KEYS = {
   without: {
     about: 'Waives notes about this step, each with a reason',
     takes: 'waivers' as const,
-    example: 'without: { warning: check/temporary-result, because: safe mode is meant to end }',
+    example: 'without: { warning: check/temporary-result, because: the lock is meant to expire }',
   },
   skip: {
     about: 'Skips the step, and gives the reason',

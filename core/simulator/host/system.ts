@@ -535,9 +535,10 @@ export interface SpawnOptions {
 
 /**
  * What a query shows that may end by itself: a list of `processes`, which tasks leave when they finish; a `job` that has
- * not finished; or a `phase` such as safe mode, which ends after a start but lasts if an operator has set it.
+ * not finished; a `phase` such as safe mode, which ends after a start but lasts if an operator has set it; or, among
+ * other things, `progress` such as a decommissioning. `new-job` is reported by the command that submits a job.
  */
-export type Transient = 'processes' | 'job' | 'phase';
+export type Transient = 'processes' | 'job' | 'phase' | 'progress' | 'new-job';
 
 /** A process that `sys.spawn` has started. */
 export interface Child {

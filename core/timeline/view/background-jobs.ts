@@ -41,6 +41,8 @@ export interface ForegroundListener {
   onChange(): void;
   /** Called when one of its programs has shown something that ends by itself. */
   onTransient(shown: Transient): void;
+  /** Called when a program that the step at this place has started submits a job, also in the background. */
+  onJobSubmit(at: Span): void;
 }
 
 export class BackgroundJobs {
@@ -48,7 +50,7 @@ export class BackgroundJobs {
   lastActive: JobProcess | undefined;
   foregroundListener: ForegroundListener | undefined;
   /** Unlike `foregroundListener`, which belongs to the watch, every run has this one. */
-  changeListener: Omit<ForegroundListener, 'onCommandEnd' | 'onTransient'> | undefined;
+  changeListener: Pick<ForegroundListener, 'onStart' | 'onChange'> | undefined;
   private readonly sessionsByTerminal = new Map<string, Session>();
   /** This and the following collections are keyed by `processKey`. */
   private readonly sessions = new Map<string, Session>();
@@ -68,7 +70,10 @@ export class BackgroundJobs {
       if (this.isOfCurrentLine(processKey(lane, pid))) this.reportChange();
     };
     timeline.onTransientShown = (lane, pid, shown) => {
-      if (this.isOfCurrentLine(processKey(lane, pid))) this.foregroundListener?.onTransient(shown);
+      const key = processKey(lane, pid);
+      const process = this.processes.get(key);
+      if (process && shown === 'new-job') this.foregroundListener?.onJobSubmit(process.at);
+      else if (this.isOfCurrentLine(key)) this.foregroundListener?.onTransient(shown);
     };
     timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) => {
       const session = this.sessionsByTerminal.get(terminalKey(lane, data.terminal));

@@ -15,7 +15,7 @@
  * - The short watch requires a check to stay true for 30 s, in the timeline as it is written.
  * - The long watch requires an early check to stay true for 16 minutes, if the timeline stops right after it.
  * - A query is a command line that only reads. If a timeline ends with one, it is watched like a check. The watch of
- *   any other query can only inform.
+ *   any other query can only doubt.
  * - An experiment is a replay that stops the timeline at some step, and may omit actions (experiment.ts).
  */
 
@@ -74,6 +74,8 @@ export interface Action {
   readonly isQuery: boolean;
   /** What its programs have shown that may end by itself. */
   readonly shown?: readonly Transient[];
+  /** One of its programs has submitted a job, perhaps after the step had ended. */
+  readonly startsJob?: boolean;
   /** The programs for which its command line has waited, in the order in which they ended. */
   readonly programs: readonly ProgramRun[];
 }
@@ -109,6 +111,8 @@ export interface CheckSample extends Sample {
   readonly actionCount?: number;
   /** A query is only sampled, so it has changed at some time between this one and `time`. */
   readonly lastTrueUs?: number;
+  /** For a query: a job was going on when it changed, and has succeeded. */
+  readonly hasJobSucceeded?: boolean;
 }
 
 export interface CheckSignal {

@@ -49,6 +49,7 @@ export async function submitApplication(
   }
 
   log.info(LOG, `Submitted application ${id}`);
+  sys.reportTransient?.('new-job');
   return report;
 }
 

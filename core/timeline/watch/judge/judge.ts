@@ -24,7 +24,6 @@ import type { CheckWatch } from '../../../result/watches.ts';
 import { type WatchProfile, withoutReplays } from '../../../scenario/watch-profiles.ts';
 import type { Experiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
-import { selectInformingWatch } from './informing-watch.ts';
 import {
   combineExperiments,
   evaluate,
@@ -36,7 +35,8 @@ import {
 } from './inquiry.ts';
 import { judgeLongWatch } from './long-watch.ts';
 import { type JudgedCheck, type NoteSettings, notesOfWatch, type WatchNotes } from './notes.ts';
-import { isFallExpected, isFinalQuery } from './queries.ts';
+import { isFallExpected } from './queries.ts';
+import { isChangedByJob, selectQueryWatch } from './query-watch.ts';
 import { findRecovery } from './recovery.ts';
 import { type NoWatch, selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
@@ -59,10 +59,7 @@ export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]):
     if (check.owner === 'wait') continue;
 
     const named = { check: check.title, at: check.at };
-    const watched =
-      check.owner === 'query'
-        ? toWatchedQuery(check, profile, run)
-        : toWatched(check, profile, run);
+    const watched = toWatched(check, profile, run);
     if (!watched) continue;
     if ('reason' in watched) {
       watches.push({ ...named, watch: 'none', outcome: watched.reason });
@@ -85,23 +82,13 @@ function toWatched(
   check: RecordedCheck,
   profile: WatchProfile,
   { record, replays }: RecordedRun,
-): Watched | NoWatch {
-  const watch = selectWatch(check, record, profile);
-  if (watch.kind === 'none') return watch;
-  return { check, record, profile, watch, canReplay: replays === 'possible' };
-}
-
-function toWatchedQuery(
-  query: RecordedCheck,
-  profile: WatchProfile,
-  run: RecordedRun,
 ): Watched | NoWatch | undefined {
-  const { record } = run;
-  if (!profile.repeatsQueries) return undefined;
-  if (isFinalQuery(query, record)) return toWatched(query, profile, run);
+  const isQuery = check.owner === 'query';
+  if (isQuery && !profile.repeatsQueries) return undefined;
 
-  const watch = selectInformingWatch(query, record, profile);
-  return watch && { check: query, record, profile, watch, canReplay: true };
+  const watch = (isQuery ? selectQueryWatch : selectWatch)(check, record, profile);
+  if (!watch || watch.kind === 'none') return watch;
+  return { check, record, profile, watch, canReplay: replays === 'possible' };
 }
 
 function* judgeCheck(watched: Watched): Inquiry<Outcome> {
@@ -109,7 +96,7 @@ function* judgeCheck(watched: Watched): Inquiry<Outcome> {
   const outcome = yield* watch.kind === 'long' ? judgeLongWatch(watched) : judgeShortWatch(watched);
   if (outcome.kind !== 'failed') return outcome;
 
-  if (check.owner === 'query')
-    return isFallExpected(check, record, outcome.fall) ? { kind: 'expected' } : outcome;
-  return (yield* findRecovery(watched, outcome.fall)) ?? outcome;
+  if (check.owner !== 'query') return (yield* findRecovery(watched, outcome.fall)) ?? outcome;
+  if (isFallExpected(check, record, outcome.fall)) return { kind: 'expected' };
+  return (yield* isChangedByJob(watched, outcome.fall)) ? { kind: 'transient' } : outcome;
 }

@@ -1,7 +1,7 @@
 /** The rules that apply only to queries. ../record.ts defines the terms. */
 
 import { REPLAY_JITTER_US } from '../durations.ts';
-import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
+import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { type Fall, pastSince } from './signals.ts';
 
 /**
@@ -9,20 +9,7 @@ import { type Fall, pastSince } from './signals.ts';
  * that the query came too soon.
  */
 export function isFinalQuery({ actionCount }: RecordedCheck, { actions }: WatchRecord): boolean {
-  const later = actions.slice(actionCount);
-  return (
-    !showsJobOrPhase(actions[actionCount - 1]!) &&
-    later.every((action) => isLastingQuery(action) || action.isHeal)
-  );
-}
-
-/** Whether the action only reads, and its author can expect its result to last. */
-export function isLastingQuery(action: Action): boolean {
-  return action.isQuery && !showsJobOrPhase(action);
-}
-
-export function showsJobOrPhase({ shown = [] }: Action): boolean {
-  return shown.includes('job') || shown.includes('phase');
+  return actions.slice(actionCount).every(({ isQuery, isHeal }) => isQuery || isHeal);
 }
 
 /** Queries in a row do not affect each other, so their watches share one replay, which stops after the last. */

@@ -11,7 +11,6 @@ import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { NEVER } from '../record.ts';
 import type { Watched } from './inquiry.ts';
-import { isLastingQuery } from './queries.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
 
@@ -52,7 +51,7 @@ export function selectWatch(
 /** A query is an action too, but gives no other query a reason to change. */
 function followsAction({ owner, actionCount }: RecordedCheck, { actions }: WatchRecord): boolean {
   if (owner !== 'query') return actionCount > 0;
-  return actions.slice(0, actionCount).some((action) => !isLastingQuery(action));
+  return actions.slice(0, actionCount).some(({ isQuery }) => !isQuery);
 }
 
 /** A group that goes on after its last action has said how long its `always` and `never` must hold. */

@@ -52,15 +52,11 @@ export class QueryRecording {
 
       const actionCount = this.steps.actions.length;
       const change = await this.findLastingChange();
-      if (change)
-        this.samples.push({
-          time: dueUs,
-          truth: false,
-          saw: change.saw,
-          isSetback: !this.causes.isNormalChangeSince(lastTrueUs),
-          actionCount,
-          lastTrueUs,
-        });
+      if (!change) continue;
+
+      const cause = await this.causes.causeOfChange(lastTrueUs, dueUs);
+      const { saw } = change;
+      this.samples.push({ time: dueUs, truth: false, saw, ...cause, actionCount, lastTrueUs });
     }
     this.closedUs = timeline.now;
   }

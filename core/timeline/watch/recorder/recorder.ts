@@ -188,8 +188,9 @@ export class Recorder {
 
   /** Prepares the recording of a query that has been added. Call its `record` next. */
   followQuery(step: Step, command: RepeatableCommand): QueryRecording {
-    const causes = new QueryCauses(this.context, this.steps.actionOf(step)?.shown ?? []);
-    const recording = new QueryRecording(this.context.timeline, this.steps, command, causes);
+    const { context, steps } = this;
+    const causes = new QueryCauses(context, steps, steps.actionOf(step)?.shown ?? []);
+    const recording = new QueryRecording(context.timeline, steps, command, causes);
     this.recordings.set(this.commandIds.get(step)!, recording);
     return recording;
   }

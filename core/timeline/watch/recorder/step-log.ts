@@ -3,6 +3,7 @@
 import { unique } from '../../../base/util/lists.ts';
 import { isDaemonRole } from '../../../plugin/loading/registry.ts';
 import { isQuery } from '../../../plugin/queries.ts';
+import type { Span } from '../../../plugin/values/source.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { Transient } from '../../../simulator/host/system.ts';
@@ -31,10 +32,13 @@ export class StepLog {
   /** Lacks the steps of the setup, and those that a user types. */
   readonly ids: ReadonlyMap<Step, StepId>;
   readonly idsByPath = new Map<string, StepId>();
+  /** Includes the repetitions of queries, which are no actions. */
+  readonly lastShownUs = new Map<Transient, number>();
   lastWaitUs = Number.NEGATIVE_INFINITY;
   /** Of the running actions that have started a program or made a change: whether they have only read so far. */
   private readonly haveOnlyRead = new Map<Action, boolean>();
   private readonly running = new Map<Step, OpenAction>();
+  private readonly lastActionAt = new Map<Span, OpenAction>();
 
   constructor(private readonly context: WatchContext) {
     const { scenario, timeline, registry, jobs } = context;
@@ -46,6 +50,7 @@ export class StepLog {
       onCommandEnd: (program, beganUs) => this.onCommandEnd(program, beganUs),
       onChange: () => this.noteAccess(false),
       onTransient: (shown) => this.noteShown(shown),
+      onJobSubmit: (at) => this.noteJob(at),
     };
   }
 
@@ -89,6 +94,7 @@ export class StepLog {
     };
     this.actions.push(action);
     this.running.set(step, action);
+    this.lastActionAt.set(step.at, action);
   }
 
   ends(step: Step, beganUs: number, { hit, passed, commands = [] }: StepOutcome): void {
@@ -120,7 +126,13 @@ export class StepLog {
       this.haveOnlyRead.set(action, isRead && this.haveOnlyRead.get(action) !== false);
   }
 
+  private noteJob(at: Span): void {
+    const action = this.lastActionAt.get(at);
+    if (action) action.startsJob = true;
+  }
+
   private noteShown(shown: Transient): void {
+    this.lastShownUs.set(shown, this.context.timeline.now);
     for (const action of this.running.values())
       action.shown = unique([...(action.shown ?? []), shown]);
   }

@@ -26,9 +26,11 @@ export const report: AdminCommand = {
     const stats = await namenode.getStats({});
     if (await namenode.setSafeMode({ action: 'SAFEMODE_GET', isChecked: false })) {
       sys.print('Safe mode is ON');
+      sys.reportTransient?.('progress');
       if (stats.bytesInFuture) sys.print(newerBlocksWarning(stats.bytesInFuture));
     }
     for (const line of summary(sys, stats)) sys.print(line);
+    if (stats.lowRedundancyBlocks + stats.missingBlocks > 0) sys.reportTransient?.('progress');
 
     const chosen = LISTS.filter(([flag]) => args.includes(flag));
     for (const [, type, title] of chosen.length > 0 ? chosen : LISTS) {
@@ -36,9 +38,14 @@ export const report: AdminCommand = {
       if (nodes.length > 0 || chosen.length > 0)
         sys.print(`${title} datanodes (${nodes.length}):\n`);
       for (const node of nodes) sys.print(`${paragraph(sys, node).join('\n')}\n\n`);
+      if (nodes.some(isLeaving)) sys.reportTransient?.('progress');
     }
   },
 };
+
+function isLeaving({ adminState }: DatanodeInfo): boolean {
+  return adminState === 'Decommission in progress' || adminState === 'Entering maintenance';
+}
 
 function newerBlocksWarning(bytes: number): string {
   return [

@@ -47,6 +47,7 @@ export async function showStatus(client: JobClient, [text = '']: readonly string
     'reason for failure: ': report.state === 'FAILED' ? await failureOf(remote) : ' ',
   };
 
+  if (report.state === 'PREP' || report.state === 'RUNNING') client.sys.reportTransient?.('job');
   client.sys.print('');
   for (const [title, value] of Object.entries(lines)) client.sys.print(`${title}${value}`);
   client.sys.print(counters ? formatCounters(counters) : 'Counters not available. Job is retired.');

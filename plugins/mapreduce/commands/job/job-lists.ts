@@ -37,9 +37,10 @@ export async function listJobs(client: JobClient, [all]: readonly string[]): Pro
   client.requireYarn();
   const applications = await new YarnClient(client).list(['MAPREDUCE']);
   if (applications.length > 0) logResourceTypesLookup(client);
-  const shown = applications.filter(
-    (application) => all !== undefined || ['PREP', 'RUNNING'].includes(jobStateOf(application)),
-  );
+  const unfinished = applications.filter((one) => ['PREP', 'RUNNING'].includes(jobStateOf(one)));
+  if (unfinished.length > 0) sys.reportTransient?.('job');
+
+  const shown = all === undefined ? unfinished : applications;
   sys.print(`Total jobs:${shown.length}`);
   const widths = Object.values(COLUMNS);
   printRow(sys, widths, Object.keys(COLUMNS));
