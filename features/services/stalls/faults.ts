@@ -5,6 +5,9 @@ import type { FaultPeriod } from '../real-faults.ts';
 import { around, clipped, type Exposure, justBefore, type Period } from './exposure.ts';
 import { checksOf, isFixedWait, type TimedSteps } from './step-times.ts';
 
+/** A wait before a fault aims at no exact moment, unlike a trigger. */
+const TOLERATED_SHARE_OF_WAIT = 0.5;
+
 /**
  * A fault has a stated length if it has `for`, or if fixed waits come before its end. One that lasts until a check has
  * passed has none, so a stall cannot make it too long.
@@ -28,10 +31,12 @@ export function exposuresOfFaults(
       const periods = step.lasts === undefined ? clipped(fixedWaits, whole) : [whole];
       exposures.push({ subject: step, effect: 'longer-fault', periods });
     }
-    // In `write, wait: 1s, power-off`, a longer wait gives the service time to sync.
+    // In `write, wait: 1s, power-off`, a much longer wait gives the service time to sync.
     if (followsAction && grace[0]) {
-      exposures.push({ subject: step, effect: 'longer-gap', periods: grace });
-      exposures.push({ subject: step, effect: 'late-fault', periods: [justBefore(grace[0][0])] });
+      const waitedUs = grace.reduce((sum, [fromUs, toUs]) => sum + toUs - fromUs, 0);
+      const gap = { subject: step, marginUs: waitedUs * TOLERATED_SHARE_OF_WAIT };
+      exposures.push({ ...gap, effect: 'longer-gap', periods: grace });
+      exposures.push({ ...gap, effect: 'late-fault', periods: [justBefore(grace[0][0])] });
     }
     if (step.armed || (previous && marksMoment(previous)))
       exposures.push({ subject: step, effect: 'late-fault', periods: [around(startUs)] });

@@ -1,7 +1,8 @@
 /** Which stalls put a verdict in doubt. The processes are real, but the test decides when the machine has stalled. */
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { preparedForVerdict } from '../../../../core/runner/verdict/verdict.ts';
+import { verdictOf } from '../../../../core/result/verdict.ts';
+import { applyNotes, preparedForVerdict } from '../../../../core/runner/verdict/verdict.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../../../core/workers/progress-board.ts';
 import { runWithCommands } from '../../../../features/services/run.ts';
@@ -22,12 +23,13 @@ interface Stalled {
   readonly toMs?: number;
   readonly lagMs?: number;
   readonly durationMs?: number;
-  readonly strictLevel?: 5;
+  /** Adds the watch, which takes real time. The notes decide the verdict either way. */
+  readonly strict?: true;
 }
 
 /** By default, a stall of 1 s falls into the first `WAIT`. */
 async function playStalled(scenario: object, stalled: Stalled = {}) {
-  const { fromMs = 100, toMs = 200, lagMs = 1_000, durationMs = lagMs, strictLevel } = stalled;
+  const { fromMs = 100, toMs = 200, lagMs = 1_000, durationMs = lagMs, strict = false } = stalled;
   const attach = vi.spyOn(StallJudge.prototype, 'attach');
   const spies = [
     attach,
@@ -45,7 +47,7 @@ async function playStalled(scenario: object, stalled: Stalled = {}) {
   expect(problems).toEqual([]);
 
   // `play` would run the built code, which the spies do not reach.
-  const { result } = await runWithCommands(preparedForVerdict(scenarios[0]!, strictLevel), {
+  const { result } = await runWithCommands(preparedForVerdict(scenarios[0]!, strict), {
     seed: 1,
     executor: 'inline',
     progressMemory: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
@@ -55,8 +57,10 @@ async function playStalled(scenario: object, stalled: Stalled = {}) {
   });
   expect(spies[1]).toHaveBeenCalled();
 
-  const notes = result.vacuous.filter(({ code }) => code === 'check/machine-too-slow');
-  return { result, notes, isRepeatable: result.realProcesses!.isRepeatable === true };
+  const isStall = ({ code }: { code?: string | undefined }) => code === 'check/machine-too-slow';
+  const notes = result.vacuous.filter(isStall);
+  const verdict = verdictOf(applyNotes(result, isStall));
+  return { result, notes, verdict, isRepeatable: result.realProcesses!.isRepeatable === true };
 }
 
 const WHOLE_RUN = { fromMs: 0, toMs: 600_000 };
@@ -79,6 +83,11 @@ test.each<[string, object, Stalled?]>([
     },
   ],
   ['a wait before the first action', { timeline: [WAIT, KILL] }],
+  [
+    'a wait before a fault, which gets only a little longer',
+    { timeline: [HEAL, { wait: '1s' }, KILL] },
+    { lagMs: 400 },
+  ],
   ['a fault that is never healed', { timeline: [KILL, WAIT] }],
   ['the time before `for`', { timeline: [WAIT, { expect: UP, within: '1m', for: '10ms' }] }],
   ['the time before a group', { timeline: [WAIT, { steps: [{ wait: '10ms' }], always: UP }] }],
@@ -97,8 +106,8 @@ test.each<[string, object, Stalled?]>([
     },
   ],
 ])('a stall in %s changes nothing', async (_, scenario, stalled) => {
-  const { result, notes, isRepeatable } = await playStalled(scenario, stalled);
-  expect([result.passed, notes, isRepeatable]).toEqual([true, [], false]);
+  const { verdict, notes, isRepeatable } = await playStalled(scenario, stalled);
+  expect([verdict, notes, isRepeatable]).toEqual(['pass', [], false]);
 });
 
 const UNTIL_WAIT_ENDS = { toMs: 300, lagMs: 0, durationMs: 1_000 };
@@ -182,12 +191,11 @@ test.each<[string, string, object, Stalled?]>([
   ],
   ['fault: kill', 'came later', { timeline: [{ host: 's1', run: 'Echo' }, KILL] }, WHOLE_RUN],
 ])('a pass of `%s` is in doubt: %s (%#)', async (subject, reason, scenario, stalled) => {
-  const { result, notes, isRepeatable } = await playStalled(scenario, stalled);
-  expect([result.passed, isRepeatable]).toEqual([true, true]);
+  const { verdict, notes, isRepeatable } = await playStalled(scenario, stalled);
+  expect([verdict, isRepeatable]).toEqual([stalled?.lagMs === 0 ? 'pass' : 'unknown', true]);
   expect(notes).toMatchObject([
     { check: expect.stringContaining(subject), hint: expect.stringContaining(reason) },
   ]);
-  expect(notes[0]!.isMinor ?? false).toBe(stalled?.lagMs === 0);
 });
 
 test('a strict run knows that a check was true long before its wait ended', async () => {
@@ -198,13 +206,13 @@ test('a strict run knows that a check was true long before its wait ended', asyn
   expect((await playStalled({ timeline }, { ...stall, strict: true })).notes).toEqual([]);
 });
 
-test('a stall that the frozen levels never counted only informs', async () => {
+test('a stall in a run without lag only informs', async () => {
   const stalled = { lagMs: 0, durationMs: 1_000, strict: true } as const;
-  const { result, notes } = await playStalled(
+  const { verdict, notes } = await playStalled(
     { timeline: [{ expect: UP, for: '300ms' }] },
     stalled,
   );
-  expect([result.passed, notes]).toMatchObject([true, [{ isMinor: true }]]);
+  expect([verdict, notes.length]).toEqual(['pass', 1]);
 });
 
 const AT_DEADLINE = { fromMs: 550, toMs: 650, lagMs: 250 };
@@ -255,13 +263,10 @@ test.each<[string, 'certain' | 'noted' | 'repeatable', object, Stalled]>([
     { timeline: [{ host: 's1', run: 'sleep 0.3', expect: { took: 'at most 10ms' } }] },
     {},
   ],
-])('the failure of %s is %s', async (_, verdict, scenario, stalled) => {
-  const { result, notes, isRepeatable } = await playStalled(scenario, stalled);
-  expect(result.failure).toMatchObject({ exit: 1 });
-  expect([notes.length > 0, isRepeatable]).toEqual([
-    verdict !== 'certain',
-    verdict === 'repeatable',
-  ]);
+])('the failure of %s is %s', async (_, doubt, scenario, stalled) => {
+  const { verdict, notes, isRepeatable } = await playStalled(scenario, stalled);
+  expect(verdict).toBe(doubt === 'repeatable' ? 'unknown' : 'fail');
+  expect([notes.length > 0, isRepeatable]).toEqual([doubt !== 'certain', doubt === 'repeatable']);
 });
 
 function storeScenario(read: string, check: object) {

@@ -19,7 +19,7 @@ function stallingProject() {
   return tempProject({ 'test.yaml': JSON.stringify(scenario) });
 }
 
-const RUN = ['run', 'test.yaml', '--allow-commands', '--strict'];
+const RUN = ['run', 'test.yaml', '--allow-commands'];
 
 test('the first line names the stall, the check and the remedy', async () => {
   const { code, stdout } = await start(RUN, {}, stallingProject().root).ended;
