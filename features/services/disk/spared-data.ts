@@ -1,12 +1,14 @@
 /** Observes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
-import { lstatSync } from 'node:fs';
+import { lstatSync, readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
-import type { SparedFiles } from '../image/layer-files.ts';
+import { isHarmlessFile, type SparedFiles } from '../image/layer-files.ts';
 import type { MemberLaunch } from '../started-commands.ts';
+
+const LOG_NAME = /\.(log|out|err)$/;
 
 interface RealWriters {
   /** The first launch of each member and client, with its time. */
@@ -66,13 +68,36 @@ function usesDataDirectory({ launch }: MemberLaunch): boolean {
   return texts.some((text) => text?.includes(dataDirectory));
 }
 
-/** Leaves out the program's `files`, which Quorate itself writes at each start. */
+/** Leaves out the program's `files`, which Quorate itself writes at each start, and what holds no data. */
 function changedScratchFiles({ launch }: MemberLaunch, sinceEpochMs: number): string[] {
   const { directory, files } = launch;
-  const modifiedMs = (path: string) =>
-    lstatSync(join(directory, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const paths = globSync('**', { cwd: directory, dot: true, followSymbolicLinks: false });
 
-  return globSync('**', { cwd: directory, dot: true, followSymbolicLinks: false })
-    .filter((path) => !Object.hasOwn(files, path) && modifiedMs(path) >= sinceEpochMs)
-    .sort();
+  const mayHoldData = (path: string) => {
+    const status = lstatSync(join(directory, path), { throwIfNoEntry: false });
+    if (!status || status.mtimeMs < sinceEpochMs) return false;
+    return !isHarmlessFile(`/${path}`) && !isUnreadLog(path, status, directory);
+  };
+  return paths.filter((path) => !Object.hasOwn(files, path) && mayHoldData(path)).sort();
+}
+
+/** A name does not tell a write-ahead log from a diagnostic one. But a file that nobody has read has changed no check. */
+function isUnreadLog(path: string, status: Stats, directory: string): boolean {
+  const isUnread = status.isFile() && status.size > 0 && status.atimeMs <= status.birthtimeMs;
+  return LOG_NAME.test(path) && isUnread && recordsReads(directory);
+}
+
+/** False on a file system that is mounted with `noatime`. */
+function recordsReads(directory: string): boolean {
+  const path = join(directory, '.quorate-read-test');
+  try {
+    writeFileSync(path, 'test');
+    utimesSync(path, 0, 0);
+    readFileSync(path);
+    return lstatSync(path).atimeMs > 0;
+  } catch {
+    return false;
+  } finally {
+    rmSync(path, { force: true });
+  }
 }

@@ -11,7 +11,9 @@ import type { MemberLaunch } from '../started-commands.ts';
 import { statusOf } from './root-paths.ts';
 
 /** Locks, pid files, and the caches of Python and the JVM. A service that loses them loses no data. */
-const HARMLESS = /(\.(lock|lck|pid|pyc)|\/lock|\/hsperfdata_[^/]+\/\d+)$/i;
+export function isHarmlessFile(path: string): boolean {
+  return /(\.(lock|lck|pid|pyc)|\/lock|\/hsperfdata_[^/]+\/\d+)$/i.test(path);
+}
 
 export interface SparedFiles {
   readonly host: string;
@@ -36,7 +38,7 @@ export function findSparedFiles(
       return [];
 
     const paths = changedFiles(container, sinceEpochMs).filter(
-      (path) => !HARMLESS.test(path) && !mountPoints.includes(path),
+      (path) => !isHarmlessFile(path) && !mountPoints.includes(path),
     );
     return paths.length > 0 ? { host, program, paths } : [];
   });

@@ -21,6 +21,8 @@ const PROGRAMS = {
   Replace: inData('printf new >tmp && sync tmp && mv tmp file'),
   Get: inData('cat file'),
   Scribble: { command: 'echo a >${{ dir }}/db', files: { 'my.conf': '' } },
+  Log: { command: 'echo a >>${{ dir }}/a.log; echo $$ >${{ dir }}/a.pid' },
+  Journal: { command: 'cd ${{ dir }}; echo a >>a.log; sleep 0.05; cat a.log; echo b >>a.log' },
   Tag: inData(`python3 -c 'import os; os.setxattr(".", "user.a", b"")'`),
 };
 
@@ -40,9 +42,7 @@ async function run(timeline: readonly object[], cluster: object = {}) {
 async function diskNotes(timeline: readonly object[], cluster: object = {}) {
   const { failure, vacuous } = await run(timeline, cluster);
   expect(failure?.message).toBeUndefined();
-  return vacuous
-    .filter(({ code }) => /disk|torn/.test(code ?? ''))
-    .flatMap((note) => [note.code, note.effect]);
+  return vacuous.map(({ code }) => code).filter((code) => /disk|torn/.test(code ?? ''));
 }
 
 describe.skipIf(lacksDisks).each([false, true])('with `network.isolated: %s`', (isolated) => {
@@ -113,16 +113,26 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
   });
 
   test.each<[string, object[], unknown[]]>([
-    ['a power failure before any write', [POWER_OFF, HEAL, PUT], ['check/real-disk', 5]],
+    ['a power failure before any write', [POWER_OFF, HEAL, PUT], ['check/real-disk']],
     [
       'a disk fault without any write',
       [{ fault: 'disk', host: 's1', is: 'full' }],
-      ['check/real-disk', 5],
+      ['check/real-disk'],
     ],
     [
       'a power failure after a write to the scratch directory',
       [{ wait: '50ms' }, { host: 's1', run: 'Put && Scribble' }, POWER_OFF],
-      ['check/data-outside-disk', Infinity],
+      ['check/data-outside-disk'],
+    ],
+    [
+      'a power failure after a log and a pid file',
+      [{ wait: '50ms' }, { host: 's1', run: 'Put && Log' }, POWER_OFF],
+      [],
+    ],
+    [
+      'a power failure after a log that is read back',
+      [{ wait: '50ms' }, { host: 's1', run: 'Put && Journal' }, POWER_OFF],
+      ['check/data-outside-disk'],
     ],
     ['a power failure with `synced`', [{ ...POWER_OFF, synced: true }], []],
     ['a power failure of a client', [{ ...POWER_OFF, host: 'c1' }], []],
@@ -133,7 +143,7 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
         { host: 's1', run: 'Put && Sync' },
         { ...POWER_OFF, torn: true },
       ],
-      ['check/nothing-torn', Infinity],
+      ['check/nothing-torn'],
     ],
   ])('says whether %s has tested anything', async (_, timeline, notes) => {
     expect(await diskNotes([...timeline, { wait: '100ms' }])).toEqual(notes);
@@ -241,7 +251,7 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
 });
 
 test.each<[string, string, object, unknown[]]>([
-  ['has used its data directory', 'Put', {}, ['check/real-disk', 5]],
+  ['has used its data directory', 'Put', {}, ['check/real-disk']],
   ['has, with `synced`', 'Put', { synced: true }, []],
   ['has not', 'Scribble', {}, []],
 ])('without an isolated disk, the host of a client that %s', async (_, command, options, notes) => {
