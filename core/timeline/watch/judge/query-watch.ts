@@ -44,7 +44,8 @@ export function* isChangedByJob(watched: Watched, fall: Fall): Inquiry<boolean> 
   const replayed = yield* watchInReplay(watched, fall.afterUs + REPLAY_JITTER_US, { omitted });
 
   const hasSameImpairments = earlier.every(({ step, hosts, stopped }, at) => {
-    const impairs = stopped.length > 0 || check.cluster.impairments.some((one) => one.step === step);
+    const impairs =
+      stopped.length > 0 || check.cluster.impairments.some((one) => one.step === step);
     return !impairs || `${replayed.record?.actions[at]?.hosts}` === `${hosts}`;
   });
   return replayed.isComplete && !replayed.fall && hasSameImpairments;

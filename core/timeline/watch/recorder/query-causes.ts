@@ -102,7 +102,8 @@ export class QueryCauses {
     if (isUnfinished === false) this.lastJobSuccessUs = timeline.now;
     this.hasJobFailed ||= isUnfinished === true && code === 0;
 
-    if ((isUnfinished ?? code !== 0) || this.isOfDaemon(event)) this.lastOtherCauseUs = timeline.now;
+    if ((isUnfinished ?? code !== 0) || this.isOfDaemon(event))
+      this.lastOtherCauseUs = timeline.now;
     else this.lastSuccessUs = timeline.now;
   }
 
