@@ -53,7 +53,6 @@ import { misspeltSubject } from './vacuous/misspelt-subject.ts';
 import { neverTriggered } from './vacuous/never-triggered.ts';
 import { noChecks } from './vacuous/no-checks.ts';
 import { nothingToCheck } from './vacuous/nothing-to-check.ts';
-import { oldLine } from './vacuous/old-line.ts';
 import { oneSeed } from './vacuous/one-seed.ts';
 import { servingIncomplete } from './vacuous/serving-incomplete.ts';
 import { servingUnconfirmed } from './vacuous/serving-unconfirmed.ts';
@@ -127,7 +126,6 @@ export const CORE_RULES = [
   neverTriggered,
   noChecks,
   nothingToCheck,
-  oldLine,
   oneSeed,
   servingIncomplete,
   servingUnconfirmed,

@@ -12,6 +12,7 @@ import type { Observe } from './observer.ts';
 import type { RandomLabels } from './random-labels.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { TimelineMode } from './timeline-mode.ts';
+import type { FaultState } from './view/fault-state.ts';
 import type { BoundNames } from './view/names.ts';
 import type { ObservedCluster } from './view/observed-cluster.ts';
 import type { ProbeMonitor } from './view/probe-monitor.ts';
@@ -20,6 +21,7 @@ import type { StepView } from './view/step-view.ts';
 export interface RunContext {
   readonly timeline: TimelineHost;
   readonly view: ObservedCluster;
+  readonly faultState: FaultState;
   readonly registry: Registry;
   readonly scenario: ScenarioModel;
   readonly probes: ProbeMonitor;

@@ -193,6 +193,8 @@ export interface FaultDefinition<O extends Options = Options> {
    * undefined. Must be deterministic.
    */
   noEffect?(world: FaultWorld, options: BoundValues<O>): Text | undefined;
+  /** Returns the hosts on which the fault is to tear a write. Without a trigger, it waits for one. @internal */
+  tornHosts?(world: FaultWorld, options: BoundValues<O>): readonly string[];
   /**
    * Returns the options that have no effect together with the others, each with the reason. They get a note, which makes
    * the verdict UNKNOWN unless it `isMinor`.

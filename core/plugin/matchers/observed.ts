@@ -90,4 +90,10 @@ export type Probe =
       /** Whether the synced part of the answer includes data that background write-back has flushed. */
       readonly withWrittenBack?: boolean;
     }
-  | { readonly kind: 'log'; readonly host: string; readonly program: string };
+  | {
+      readonly kind: 'log';
+      readonly host: string;
+      readonly program: string;
+      /** The answer's `oldBytes` is the size of the log at this time. @internal */
+      readonly newFromUs?: number;
+    };

@@ -203,8 +203,6 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
    * window.
    */
   readonly holdsOn?: readonly string[] | undefined;
-  /** True if the check holds because of a log line, regardless of that line's age. */
-  readonly restsOnLogLine?: boolean;
   /** True if the check does not hold and never will, for example because a count is already too high. */
   readonly isFinal?: boolean | undefined;
   /** True if the observed state ends by itself, as a running task does. A strict run does not require it to last. */

@@ -40,12 +40,15 @@ import {
   pluginsNamedBy,
 } from './check-needs.ts';
 import type { OpenQuestion } from './client-evidence.ts';
+import { leavesNeedingNewLines } from './new-lines.ts';
 
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
   readonly world: StepView;
   /** The options, with placeholders filled in when the step began. */
   readonly options: BoundValues<Options>;
+  /** Set if only the log lines from this time on count. */
+  readonly newFromUs: number | undefined;
   probes: readonly Probe[];
   /** The open queries to hosts: one for each item of `probes`, followed by one for each item of `furtherProbes`. */
   openProbes: readonly MonitoredProbe[];
@@ -110,6 +113,7 @@ export class CheckRun {
     const { tracker } = context.view;
     this.selectionReads = tracker.reads();
     this.follows = settings.follows === true && hasChangingSelector(checks);
+    const needNewLines = leavesNeedingNewLines(checks, world);
 
     for (const leaf of leaves(checks)) {
       const filled = expandOptionPlaceholders(leaf.options as Values<Options>, world.names.text);
@@ -131,6 +135,7 @@ export class CheckRun {
         definition,
         world: pluginView,
         options,
+        newFromUs: needNewLines.includes(leaf) ? world.linesFromUs : undefined,
         probes: [],
         openProbes: [],
         reads,
@@ -183,10 +188,6 @@ export class CheckRun {
     return [...this.prepared.values()].flatMap(({ verdict }, at) =>
       (verdict?.holdsOn ?? []).map((host) => `${at} ${host}`),
     );
-  }
-
-  get restsOnLogLine(): boolean {
-    return [...this.prepared.values()].some(({ verdict }) => verdict?.restsOnLogLine);
   }
 
   /** Whether these checks held in the last evaluation only because of a state that ends by itself. */
@@ -348,13 +349,15 @@ export class CheckRun {
   private updateProbes(): void {
     const { probes: probeMonitor } = this.context;
     const wantedProbes = [...this.prepared.values()].map((check) => {
-      const { definition, options, world } = check;
+      const { definition, options, world, newFromUs } = check;
       check.unselected = undefined;
 
       try {
         for (const selector of definition.selectors?.(options) ?? [])
           if (selector) world.hosts(selector);
-        return { check, probes: definition.probes?.(options, world) ?? [] };
+        const probes = definition.probes?.(options, world) ?? [];
+        if (newFromUs === undefined) return { check, probes };
+        return { check, probes: probes.map((probe) => ({ ...probe, newFromUs })) };
       } catch (error) {
         check.unselected = this.verdictWithoutSelection(error);
         return { check, probes: [] };

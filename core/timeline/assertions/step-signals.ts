@@ -21,6 +21,7 @@ import type { BoundNames } from '../view/names.ts';
 import { Attempts } from './attempts.ts';
 import { checksOf, namesUsedBy } from './check-needs.ts';
 import { CheckRun } from './check-run.ts';
+import { lastFaultUs } from './new-lines.ts';
 import { SignalRecording } from './signal-recording.ts';
 
 type CheckingStep = Step<'expect' | 'wait'>;
@@ -121,6 +122,7 @@ export class StepSignals implements RunObserver {
 
     if (throughout !== undefined) world.measuring = 'so far';
     world.windowStart = this.firstEventTime(step, names, since);
+    world.linesFromUs = since === undefined ? lastFaultUs(context) : world.windowStart;
 
     const run = new CheckRun(context, checks, world, { isMonitored: throughout !== undefined });
     const attempts = new Attempts('looked');

@@ -48,6 +48,7 @@ export class WheneverMonitor {
     this.label = context.randomLabels.of(rule, 'whenever', group);
     this.world = context.stepView({ names }, this.label, timeline.now);
     this.world.measuring = 'so far';
+    this.world.linesFromUs = timeline.now;
 
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new SignalRecording(timeline, run, {
@@ -113,6 +114,7 @@ export class WheneverMonitor {
       `${this.label}/${this.answers.length}`,
       time,
     );
+    world.linesFromUs = time;
 
     // Hosts that change at the same instant report one after another. An answer must hold after all of them.
     await timeline.sleepUntil(timeline.now + 1);
@@ -126,7 +128,7 @@ export class WheneverMonitor {
 
     if (decision.kind === 'held') {
       context.hooks.onChecksPassed?.(rule.answer, world, time);
-      this.observeAnswer(recording, time, decision.at);
+      observeDoubts(context.observe, recording.doubtsIn(decision.at, decision.at));
       return recording.close();
     }
 
@@ -144,14 +146,5 @@ export class WheneverMonitor {
       znode: run.failingZnode,
       countedKinds: run.countedKinds,
     });
-  }
-
-  private observeAnswer(recording: SignalRecording, openedUs: number, heldUs: number): void {
-    const { rule } = this;
-    const { observe } = this.context;
-    observeDoubts(observe, recording.doubtsIn(heldUs, heldUs));
-
-    const restsOnOldLine = heldUs === openedUs && recording.run.restsOnLogLine;
-    observe({ kind: 'answer-held', restsOnOldLine }, rule);
   }
 }

@@ -33,6 +33,7 @@ import { SelectionError } from '../view/selection.ts';
 import { failOnHungStart } from './hanging.ts';
 import { checkMissedEffects, observeWriteTrigger } from './missed-effects.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
+import { untilTearableWrite } from './tearable-write.ts';
 
 export async function runFault(running: RunningStep<'fault'>): Promise<StepOutcome> {
   const { context, step, scope } = running;
@@ -66,6 +67,9 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
 
   const injector = new FaultInjector(context.viewSources, scope.names, id, send).forPlugin(plugin);
   const options = boundOptions(step, definition, injector);
+  const tornHosts = step.armed ? [] : (definition.tornHosts?.(injector, options) ?? []);
+  if (tornHosts.length > 0) await untilTearableWrite(context, tornHosts);
+
   const noEffectReason = definition.noEffect?.(injector, options);
   if (noEffectReason !== undefined) {
     const message = msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`;
@@ -204,6 +208,7 @@ function recordFault(
     path: scope.path,
     hosts: injector.targetHosts(),
     programs: injector.targetPrograms(),
+    injectedUs: context.timeline.now,
     times,
   });
 }

@@ -17,7 +17,6 @@ import type { RunContext } from '../run-context.ts';
 import type { StepScope } from '../step-scope.ts';
 import type { StepTracker } from '../step-tracker.ts';
 import type { TimelineHooks } from '../timeline-mode.ts';
-import type { FaultState } from '../view/fault-state.ts';
 import type { StepHandle } from '../view/names.ts';
 import type { ViewSources } from '../view/step-view.ts';
 
@@ -41,7 +40,6 @@ export interface StepContext extends RunContext {
   readonly edits: FileEdits;
   readonly supervisor: Supervisor;
   readonly shutdowns: Shutdowns;
-  readonly faultState: FaultState;
   readonly signals: StepSignals;
   readonly stepOrder: StepOrder;
   /** Checks that each fault has had an effect. */

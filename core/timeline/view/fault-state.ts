@@ -16,6 +16,8 @@ export interface FaultRecord {
   readonly hosts: readonly string[];
   /** The programs that the fault targets. Empty if it targets whole hosts. */
   readonly programs: readonly string[];
+  /** When its step began. A fault with a trigger takes effect later. */
+  readonly injectedUs: number;
   /** Its handle, which is updated when it begins and ends. */
   readonly times: Readonly<Pick<StepHandle, 'beganAt' | 'endedAt'>>;
 }

@@ -124,6 +124,8 @@ export class StepView implements CheckWorld, SelectorContext {
   measuring: Measuring = 'once';
   /** If set, resolving a selector leaves no event in the trace. */
   isQuiet = false;
+  /** If set, a `log` check that demands a line counts only those from this time on. */
+  linesFromUs: number | undefined;
   /**
    * An object, so that the views from `forPlugin` share it. Events before `countsFrom` never count, even with `since`.
    */
@@ -152,6 +154,7 @@ export class StepView implements CheckWorld, SelectorContext {
   copy(): StepView {
     const copy = new StepView(this.sources, this.names.branch(), this.label, this.since);
     Object.assign(copy.window, this.window);
+    copy.linesFromUs = this.linesFromUs;
     for (const [selector, hosts] of this.resolved) copy.resolved.set(selector, hosts);
     for (const [selector, processes] of this.targeted) copy.targeted.set(selector, processes);
     return copy;

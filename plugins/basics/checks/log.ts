@@ -1,6 +1,12 @@
 /** `{ log: QuorumPeerMain, host: m2, contains: … }`: checks the log of a process. */
 
-import { defineExpectation, type Truth, t, type Verdict } from '../../../core/plugin/index.ts';
+import {
+  defineExpectation,
+  type TraceValue,
+  type Truth,
+  t,
+  type Verdict,
+} from '../../../core/plugin/index.ts';
 import { concat, joinTexts, msg, preferringRoles, render } from '../../../core/plugin/internal.ts';
 import {
   checkedHosts,
@@ -14,7 +20,8 @@ import { CONTAINS_OPTION, noPower, roleOf, subjectConflict, textMatcher } from '
 import { scanAnswer } from './text-scan.ts';
 
 export const log = defineExpectation({
-  summary: "Checks a process's log, even after the process has exited",
+  summary:
+    "Checks a process's log, even after the process has exited. After a fault, only a new line satisfies it",
   options: {
     log: preferringRoles(t.selector({ about: 'the program, as `jps` prints it' })),
     ...HOST_OPTIONS,
@@ -38,7 +45,7 @@ export const log = defineExpectation({
       program,
     }));
   },
-  check(options, world, answers) {
+  check(options, world, answers, probes = []) {
     const program = roleOf(options.log);
     const wanted = textMatcher(options);
 
@@ -46,25 +53,33 @@ export const log = defineExpectation({
     const seen = checkedHosts(options, world, options.log).map((host, at) => {
       if (!world.isPowered(host)) return { host, holds: 'unknown', said: noPower(host) } as const;
 
-      const scan = scanAnswer(answers[at], options, wanted);
-      if (!scan)
+      const wholeScan = scanAnswer(answers[at], options, wanted);
+      if (!wholeScan)
         return { host, holds: false, said: msg`[saw-no-log] ${program} on ${host} has no log` };
 
+      // What the matcher forbids must not be in an old line either. The new lines come last, to give the captures.
+      const newScan = scanAnswer(newPartOf(answers[at]), probes[at]!, wanted);
+      const holdsForAll = !wanted || world.test(wanted, wholeScan.excerpt);
+      const scan = (holdsForAll && newScan) || wholeScan;
       lineCounts.set(host, scan.matchingLines);
-      const { lastLines, nearest, excerpt } = scan;
+      if (holdsForAll && wanted && newScan && !world.test(wanted, newScan.excerpt)) {
+        const said = msg`[log-only-earlier] the log of ${program} on ${host} matches only in earlier lines; those since the last fault, or in the check's window, count`;
+        return { host, holds: false, said };
+      }
+
+      const { lastLines, nearest } = scan;
       const matched = scan.matched(wanted, world);
       const quote = matched
         ? msg`[log-contains] the log of ${program} on ${host} contains: ${matched}`
         : msg`[log-ends] the log of ${program} on ${host} ends with: ${lastLines}`;
       const said = nearest ? concat`${quote}\n${nearest}` : quote;
-      return { host, holds: !wanted || world.test(wanted, excerpt), said };
+      return { host, holds: holdsForAll, said };
     });
     const result = overHosts(options, seen, options.log);
 
     return render({
       ...result,
       holdsOn: occurrences(result, lineCounts),
-      restsOnLogLine: result.holds === true && wanted !== undefined && !world.test(wanted, ''),
       absent: answers.every((answer) => answer === null) ? `no ${program} wrote a log` : undefined,
       saw: joinTexts(
         decisiveResults(seen, result.holds).map(({ said }) => said),
@@ -73,6 +88,13 @@ export const log = defineExpectation({
     });
   },
 });
+
+/** Undefined if the whole log counts. */
+function newPartOf(answer: TraceValue | undefined): TraceValue | undefined {
+  const file = answer as { content: Uint8Array; oldBytes?: number };
+  if (file.oldBytes === undefined) return undefined;
+  return { ...file, content: file.content.subarray(file.oldBytes) };
+}
 
 /** A log keeps its lines, so its check stays true. For `whenever`, each further line counts like a further host. */
 function occurrences(

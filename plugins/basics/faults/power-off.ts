@@ -16,7 +16,7 @@ export const powerOff = defineFault({
   options: {
     host: t.selector({ about: 'the host' }),
     torn: t.bool({
-      about: 'each file keeps only half of its last unsynced append',
+      about: 'waits up to 5 s for an unsynced append, of which each file then keeps only half',
       optional: true,
     }),
     synced: SYNCED_OPTION,
@@ -33,6 +33,8 @@ export const powerOff = defineFault({
     const why = msg`[synced-leaves-nothing] \`synced\` leaves no unsynced data`;
     return torn && synced ? [{ option: 'torn', why, isMinor: true }] : [];
   },
+  tornHosts: (world, { host, torn, synced }) =>
+    torn && !synced ? world.hosts(host).filter((name) => world.isPowered(name)) : [],
   begin(world, { host, torn, synced }) {
     for (const name of world.hosts(host)) {
       if (synced) world.writeBack(name);

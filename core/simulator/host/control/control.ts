@@ -119,7 +119,7 @@ export type HostProbe =
   | { readonly kind: 'names'; readonly path: string }
   /** What the programs of a terminal wait for. */
   | { readonly kind: 'waiting'; readonly terminal: string }
-  | { readonly kind: 'log'; readonly program: string }
+  | { readonly kind: 'log'; readonly program: string; readonly newFromUs?: number }
   | { readonly kind: 'complaints'; readonly program: string }
   | { readonly kind: 'minor-exceptions'; readonly program: string }
   | { readonly kind: 'all-complaints' }
@@ -128,6 +128,8 @@ export type HostProbe =
   | { readonly kind: 'audit' }
   /** Unlike `file`, it is answered without power too. */
   | { readonly kind: 'file-states'; readonly paths: readonly string[] }
+  /** Whether a power failure this much later would tear a write. */
+  | { readonly kind: 'can-tear'; readonly afterUs: number }
   | { readonly kind: 'ports' }
   | { readonly kind: 'calls' }
   | { readonly kind: 'call-log' }

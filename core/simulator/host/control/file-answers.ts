@@ -50,5 +50,5 @@ export function withGrowth(
   if (!hasRoom) content.set(before.content);
   content.set(appended, before.content.length);
   const synced = syncedPrefix === null ? before.synced : content.subarray(0, syncedPrefix);
-  return { content, synced, origin: before.origin ?? before.content };
+  return { ...before, content, synced, origin: before.origin ?? before.content };
 }

@@ -281,6 +281,8 @@ export class HostControl {
         return [audit.record];
       case 'file-states':
         return probe.paths.map((path) => audit.stateOf(path));
+      case 'can-tear':
+        return this.machine.disk.canTearAt(this.machine.lane.now + probe.afterUs);
       case 'ports':
         return this.machine.net.listeners.records;
       case 'calls':
@@ -306,7 +308,7 @@ export class HostControl {
       case 'names':
         return this.namesIn(probe.path);
       case 'log':
-        return this.logAnswer(probe.program);
+        return this.logAnswer(probe);
       case 'minor-exceptions':
         return logWarnings.minorOfFile(this.logPathOf(probe.program));
       case 'waiting': {
@@ -320,12 +322,13 @@ export class HostControl {
     }
   }
 
-  private logAnswer(program: string): PlainValue {
-    const openLog = this.processOf(program)?.log;
-    if (openLog) return contentOf(openLog.file);
+  private logAnswer(probe: Extract<HostProbe, { kind: 'log' }>): PlainValue {
+    const file = this.fileOf(probe);
+    if (!file) return null;
 
-    const path = this.logPathOf(program);
-    return path === undefined ? null : this.fileAnswer(path);
+    const { newFromUs } = probe;
+    const answer = contentOf(file);
+    return newFromUs === undefined ? answer : { ...answer, oldBytes: file.sizeBefore(newFromUs) };
   }
 
   private logPathOf(program: string): string | undefined {

@@ -485,6 +485,19 @@ export class DiskDevice {
     this.tree.place(path, this.tree.directory(source));
   }
 
+  /** Whether a power loss at this time, which must be near, would find an append that can tear. */
+  canTearAt(timeUs: number): boolean {
+    const deviceOf = this.devicesOfFiles();
+    return [...this.tree.files()].some(([, file]) => {
+      if (!(file instanceof File) || file.isDisposable || file.dirtyCount === 0) return false;
+
+      const { busyUntil, faults } = deviceOf(file);
+      const maySyncFirst = this.lane.now < busyUntil && busyUntil <= timeUs;
+      const { count } = file.writtenBack(faults.stalledSinceUs ?? timeUs);
+      return !maySyncFirst && count < file.dirtyCount && !file.findTearObstacle();
+    });
+  }
+
   /**
    * Power loss: data that are neither synced nor written back may be lost, and pending operations never complete.
    * Returns the names of the files that lose data, the most recently changed first, and with `tears`, what became

@@ -22,6 +22,8 @@ export class File extends VolatileFile<PagedContent> {
   /** True if it was removed while open, so that its space is not free yet. */
   isRemoved = false;
   private cachedText: { readonly changes: number; readonly text: string } | undefined;
+  /** When processes have written their output to it, and its size until then. Both ascend. */
+  private readonly outputMarks: { readonly timeUs: number; readonly size: number }[] = [];
 
   /** @param bytes initial content, already on disk; must not be modified */
   constructor(bytes?: Uint8Array) {
@@ -44,6 +46,20 @@ export class File extends VolatileFile<PagedContent> {
     this.cachedText =
       this.size > MAX_CACHED_TEXT_BYTES ? undefined : { changes: this.changes, text };
     return text;
+  }
+
+  /** Call before appending the output of a process. */
+  markOutput(timeUs: number): void {
+    const { outputMarks: marks, size } = this;
+    // A truncation or a power loss has removed that output.
+    while (marks.length > 0 && marks.at(-1)!.size >= size) marks.pop();
+    if (marks.at(-1)?.timeUs !== timeUs) marks.push({ timeUs, size });
+  }
+
+  /** How many of its bytes precede the output of this time and later. */
+  sizeBefore(timeUs: number): number {
+    const firstNew = this.outputMarks.findLastIndex((mark) => mark.timeUs < timeUs) + 1;
+    return Math.min(this.outputMarks[firstNew]?.size ?? this.size, this.size);
   }
 
   /** The content after a power loss that keeps only the first `kept` unsynced writes. */

@@ -131,6 +131,7 @@ export function sinkOf(machine: Host, parent: Process, target: StreamTarget): Si
   return {
     held,
     write: (data) => {
+      held.file.markOutput(machine.lane.now);
       appendOutput(held, data, machine.lane.current as Process | undefined);
       machine.logWarnings.recordFileWrite(file, machine.lane.now, data);
       machine.checkDiskLimit();

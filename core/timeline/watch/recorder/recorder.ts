@@ -6,6 +6,8 @@
  */
 
 import { allSteps, type Step } from '../../../scenario/model.ts';
+import { leaves } from '../../../scenario/step-parts.ts';
+import { leavesNeedingNewLines } from '../../assertions/new-lines.ts';
 import { boundValuesKey } from '../../assertions/quiet-recording.ts';
 import { isStepError } from '../../failure-draft.ts';
 import type { PassedChecks, RepeatableCommand } from '../../outcome.ts';
@@ -131,7 +133,7 @@ export class Recorder {
         check.kind === 'check' && check.expectation === 'cluster' ? passed.deadlineUs : undefined,
       awaitedFromUs: passed.awaitedFromUs,
       hasLapsed: lapse !== undefined,
-      past: this.pastOf(watchable, names),
+      past: this.pastOf(watchable, names, passed),
       after: undefined,
       cluster: this.impairments.snapshot(),
     };
@@ -195,9 +197,13 @@ export class Recorder {
     return recording;
   }
 
-  private pastOf(watchable: WatchableCheck, names: BoundNames): Sample[] {
-    // The event for which a `wait` has waited had not occurred until now.
-    return watchable.step?.verb === 'wait'
+  private pastOf(watchable: WatchableCheck, names: BoundNames, passed: PassedChecks): Sample[] {
+    const { check, step } = watchable;
+    const newLineLeaves = leavesNeedingNewLines([check], passed.viewOf(check));
+    const isNewLine = newLineLeaves.length === leaves([check]).length;
+
+    // The event for which a `wait` has waited had not occurred until now, and no old line counts as new.
+    return step?.verb === 'wait' || isNewLine
       ? [{ time: 0, truth: false }]
       : this.history.pastOf(watchable, names);
   }

@@ -11,6 +11,7 @@
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Step } from '../../../scenario/model.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
+import { lastFaultUs } from '../../assertions/new-lines.ts';
 import { isStepError } from '../../failure-draft.ts';
 import type { Dispatch, RunObserver } from '../../observer.ts';
 import type { PassedChecks, RepeatableCommand, StepOutcome } from '../../outcome.ts';
@@ -174,6 +175,7 @@ export class ReplayWatch implements RunObserver {
     const since = step.verb === 'expect' ? step.within?.since : undefined;
     const world = context.stepView({ names: names.branch() }, 'watch', startedAt);
     world.windowStart = (since === undefined ? undefined : names.timeOf(since)) ?? startedAt;
+    world.linesFromUs = since === undefined ? lastFaultUs(context) : world.windowStart;
     return world;
   }
 

@@ -3,13 +3,11 @@
 import type { StepOrder } from '../../assertions/step-order.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { BackgroundJobs } from '../../view/background-jobs.ts';
-import type { FaultState } from '../../view/fault-state.ts';
 import type { ViewSources } from '../../view/step-view.ts';
 
 export interface WatchContext extends RunContext {
   readonly stepOrder: StepOrder;
   readonly jobs: BackgroundJobs;
-  readonly faultState: FaultState;
   /** The faults that are still waiting for their trigger, by id. */
   readonly armed: ReadonlyMap<string, { disarm(): void }>;
   readonly viewSources: ViewSources;

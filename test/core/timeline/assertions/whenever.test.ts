@@ -51,26 +51,25 @@ test('all mistakes in a `whenever` rule are reported at once', async () => {
 });
 
 test.each([
-  ['host: m1, contains: LOOKING', 'whenever'],
-  ['any-host: all, is: { matches: LOOK.NG }', 'whenever'],
-  ['host: m1, is: { matches: FOLLOWING }', undefined],
-  ['host: m1, is: { not: { contains: FATAL } }', undefined],
-])('only a new matching log line opens a window: %s', async (options, kind) => {
+  ['host: m1, contains: LOOKING', 'whenever', true],
+  ['any-host: all, is: { matches: LOOK.NG }', 'whenever', true],
+  ['host: m1, is: { matches: FOLLOWING }', undefined, false],
+  ['host: m1, is: { not: { contains: FATAL } }', undefined, true],
+])('only a new matching log line opens a window: %s', async (options, kind, isTriggered) => {
   const text = `timeline: [{ wait: 1s }, { fault: kill, process: QuorumPeerMain, host: [m2, m3] }, { wait: 20s }]
 whenever: { when: { log: QuorumPeerMain, ${options} }, then: { cluster: led }, within: 5s }`;
   const { failure, vacuous } = await resultOf(text, ENSEMBLE);
   expect(failure?.kind).toBe(kind);
-  expect(vacuous.map(({ code }) => code)).not.toContain('check/never-triggered');
+  expect(vacuous.some(({ code }) => code === 'check/never-triggered')).toBe(!isTriggered);
 });
 
 test.each([
-  ['contains: LOOKING', true],
-  ['contains: "- LEADING"', false],
-  ['is: { not: { contains: FATAL } }', false],
-])('a `then` that is satisfied by an old log line gets a note: %s', async (options, isOld) => {
-  const text = `timeline: [{ wait: 1s }, { fault: kill, process: leader QuorumPeerMain }, { wait: 5s }]
-whenever: { when: { not: { cluster: led } }, then: { log: QuorumPeerMain, any-host: [m1, m3], ${options} }, within: 5s }`;
-  const { failure, vacuous } = await resultOf(text, ENSEMBLE);
-  expect(failure).toBeUndefined();
-  expect(vacuous.some(({ code }) => code === 'check/old-line')).toBe(isOld);
+  ['m2', 'contains: "- LEADING"', undefined],
+  ['[m2, m3]', 'contains: "- LEADING"', 'whenever'],
+  ['[m2, m3]', 'is: { not: { contains: FATAL } }', undefined],
+])('only a new log line satisfies `then`: kill %s, %s', async (hosts, options, kind) => {
+  const text = `timeline: [{ wait: 1s }, { fault: kill, process: QuorumPeerMain, host: ${hosts} }, { wait: 5s }]
+whenever: { when: { not: { cluster: led } }, then: { log: QuorumPeerMain, any-host: all, ${options} }, within: 5s }`;
+  const { failure } = await resultOf(text, ENSEMBLE);
+  expect(failure?.kind).toBe(kind);
 });

@@ -747,10 +747,6 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '这台机器停顿了至少 {lag}，这可能改变了判定结果',
     '请重新运行。`--retry-stalled N` 最多会自动重试 N 次。',
   ],
-  'check/old-line': [
-    '时间窗口打开时日志中已有这样的行，因此 `then` 没有等待新的一行',
-    '请在 `then` 中检查 `event` 或状态。事件只从每个时间窗口开始时算起。',
-  ],
   'check/deposed-leader': [
     '它把 {hosts} 上的 {role} 也算在内，而该进程已暂停或联系不上法定多数',
     '请用 `except: old` 只统计其他主机，或用 `{ cluster: led }` 检查能正常工作的领导者。',

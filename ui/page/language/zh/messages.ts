@@ -1159,6 +1159,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'output-contains': '输出（共 {1} 行）包含：{2}',
   'znode-children': '子节点 [{1}]',
   'znode-owner': '所有者 {1}{2}',
+  'log-only-earlier':
+    '{2} 上 {1} 的日志只在较早的行中匹配；只有上一次故障之后或时间窗口内的行才算数',
   'log-ends': '{2} 上 {1} 的日志结尾是：{3}',
   matches: '匹配 /{1}/',
   never: '没有发生',
