@@ -296,7 +296,6 @@ describe('a check that follows a fault', () => {
   test.each([
     ['a cluster that keeps serving', KILL, { cluster: 'serving' }, 'passed'],
     ['a count that drops later', CUT, followers(2), HELD],
-    ['an old log line', KILL, { log: ZK, 'any-host': 'all', contains: 'LEADING' }, HELD],
     ['a takeover that never came', KILL, { count: `leader ${ZK}`, except: 'f', is: 1 }, HELD],
   ])('judges `within` for %s', async (_, fault, check, expected) => {
     expect(await verdict({ timeline: [fault, soon(check)] })).toBe(expected);

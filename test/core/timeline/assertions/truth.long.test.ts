@@ -199,8 +199,8 @@ timeline:
       '{ file: /f, host: m1, is: abc, contains: b }',
     ],
     [
-      '{ log: QuorumPeerMain, host: old, is: wrong, contains: LEADING }',
-      '{ log: leader QuorumPeerMain, contains: LEADING }',
+      '{ log: QuorumPeerMain, host: old, is: { not: { contains: LEADING } } }',
+      '{ log: leader QuorumPeerMain, is: { not: { contains: FATAL } } }',
     ],
     [
       '{ process: leader QuorumPeerMain, host: other }',

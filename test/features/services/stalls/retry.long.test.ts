@@ -21,10 +21,10 @@ function stallingProject() {
 
 const RUN = ['run', 'test.yaml', '--allow-commands'];
 
-test('the first line names the stall, the check and the remedy', async () => {
+test('the verdict is UNKNOWN, and names the check, the stall and the remedy', async () => {
   const { code, stdout } = await start(RUN, {}, stallingProject().root).ended;
   expect(code).toBe(1);
-  expect(stdout.split('\n')[0]).toMatch(/run: Stall.*this machine stalled for .*--retry-stalled N/);
+  expect(stdout).toMatch(/UNKNOWN.*Stall.*this machine stalled for .*--retry-stalled N/s);
 });
 
 test('`retryStalled` repeats the run, and keeps the logs of both attempts', async () => {
