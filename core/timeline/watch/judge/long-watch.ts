@@ -5,7 +5,7 @@
  * ../record.ts defines disruption and fall, and inquiry.ts the outcomes.
  */
 
-import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
+import { INCIDENTAL_WAIT_US, INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
 import { NEVER } from '../record.ts';
 import { actionsBefore, interferenceWith, sameFallWithinUs } from './causes.ts';
 import { isExpected, isExpectedInRun } from './expected-change.ts';
@@ -20,6 +20,7 @@ import {
 } from './replays.ts';
 import { fellAfterWorkloads, judgeShortWatch } from './short-watch.ts';
 import { type Fall, firstFalse, firstFalseOrLost } from './signals.ts';
+import { hasWaited } from './waits.ts';
 
 /**
  * Uses the original run if that decides the matter, and otherwise a replay without the later steps. A fall in the
@@ -71,8 +72,19 @@ function* judgeWithoutReplay(watched: Watched): Inquiry<Outcome> {
     ...watched,
     watch: { ...watched.watch, forUs: SHORT_WATCH_US },
   });
-  const isDecided = outcome.kind === 'failed' || (outcome.kind === 'lasted' && outcome.isClean);
-  return isDecided ? outcome : { kind: 'unverified' };
+  const hasSurvived = outcome.kind === 'lasted' && outcome.isClean && !isHealedAtOnce(watched);
+  return outcome.kind === 'failed' || hasSurvived ? outcome : { kind: 'unverified' };
+}
+
+/** In "cut, check, heal", the check lasts only because the impairment was over before the cluster could notice it. */
+function isHealedAtOnce({ check, record }: Watched): boolean {
+  const { impairments } = check.cluster;
+  return (
+    record.actions.length > check.actionCount &&
+    !hasWaited({ check, record }) &&
+    impairments.length > 0 &&
+    impairments.every(({ endedUs }) => endedUs - check.passedUs < INCIDENTAL_WAIT_US)
+  );
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { compact } from '../../../../core/base/util/lists.ts';
-import { omit } from '../../../../core/base/util/records.ts';
+import { isRecord, omit } from '../../../../core/base/util/records.ts';
 import { fingerprint } from '../../../../core/scenario/fingerprint/fingerprint.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
 import type { ComparedOutcome, FailedMonitor } from '../outcome.ts';
@@ -60,13 +60,18 @@ export function savedFor(scenario: ScenarioModel): (saved: StoredOutcome) => boo
 export function fingerprintsWithSentences(scenario: ScenarioModel): string[] {
   const { unsettled } = scenario.cluster;
   const counted = countedInputs(scenario);
-  if (!unsettled) return [fingerprint(counted, countedPart)];
+  if (!unsettled) return [fingerprint(counted, asHashedThen)];
   const { guessedRoles } = unsettled;
   return compact([unsettled.assumptions, unsettled.asReleased]).map((worded) => {
     const assumptions = worded.map((assumption) => omit(assumption, ['id']));
     const cluster = { ...counted.cluster, unsettled: { assumptions, guessedRoles } };
-    return fingerprint({ ...counted, cluster }, countedPart);
+    return fingerprint({ ...counted, cluster }, asHashedThen);
   });
+}
+
+/** A warning had no `suspect` then. */
+function asHashedThen(value: unknown): unknown {
+  return countedPart(isRecord(value) && value.suspect ? omit(value, ['suspect']) : value);
 }
 
 /** The checks that may be newer than the real run, since its fingerprint did not cover them. */
