@@ -5,7 +5,8 @@ name: a failed sync followed by a power failure leaves a gap in the edit log
 matrix: { cure: ["true", hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace] }
 cluster:
   extends: ./small-hdfs.yaml
-  without: { warning: check/not-modelled, because: the case assumes that the new image reaches the disk }
+  without:
+    { warning: check/not-modelled, because: the case assumes that the new image reaches the disk }
 timeline:
   - { fault: disk, host: m1, is: failing, as: disk }
   - { host: client, run: timeout 10 hdfs dfs -mkdir /tea, exit: any }

@@ -33,4 +33,7 @@ stages:
         hdfs dfs -chown root /user/root
 without:
   - { warning: hadoop-common/fencing-does-nothing, because: the JournalNodes fence an old NameNode }
-  - { warning: check/ignored-property, because: no scenario here relies on those in ignored-keys.txt }
+  - {
+      warning: check/ignored-property,
+      because: no scenario here relies on those in ignored-keys.txt,
+    }

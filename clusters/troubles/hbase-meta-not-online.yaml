@@ -15,7 +15,8 @@ exercise:
     fix: "要从头开始，就停止 HBase，同时删除 HDFS 和 ZooKeeper 中的 /hbase，再启动。这会删除所有表。如果要保留数据，请改用 HBCK2。"
 cluster:
   extends: ../hbase/cluster.yaml
-  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
+  without:
+    { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 timeline:
   - { host: m1, run: "stop-hbase.sh; hdfs dfs -rm -r /hbase; start-hbase.sh" }
   - expect:

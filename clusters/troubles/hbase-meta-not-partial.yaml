@@ -17,7 +17,8 @@ exercise:
     fix: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
 cluster:
   extends: ../hbase/cluster.yaml
-  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
+  without:
+    { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 timeline:
   - host: m1
     run: hbase shell -n

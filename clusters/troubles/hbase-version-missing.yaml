@@ -17,7 +17,8 @@ exercise:
     fix: "检查 hbase.rootdir。从回收站或备份中恢复这个文件，或者从任意一个 HBase 2 集群复制，然后启动 HBase。"
 cluster:
   extends: ../hbase/cluster.yaml
-  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
+  without:
+    { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 timeline:
   - host: m1
     run: hbase shell -n

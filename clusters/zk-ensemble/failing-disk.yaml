@@ -4,7 +4,8 @@
 name: a server exits when fsync fails
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, broken: any follower QuorumPeerMain }
-without: { warning: check/known-bug, because: the failed transaction is fetched from the leader again }
+without:
+  { warning: check/known-bug, because: the failed transaction is fetched from the leader again }
 timeline:
   - { fault: disk, host: broken, is: failing, as: failure }
   - host: lead

@@ -7,7 +7,8 @@
 name: a backup master takes over from a master that died during initialization
 cluster:
   extends: ../cluster.yaml
-  without: { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
+  without:
+    { warning: check/not-modelled, because: the case begins once stop-hbase.sh has stopped HBase }
 matrix: { behaviour: [fixed, old] }
 timeline:
   - { fault: hbase/behaviour, of: HBASE-8519, is: "${{ matrix.behaviour }}" }

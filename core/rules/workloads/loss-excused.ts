@@ -19,8 +19,7 @@ export const lossExcused: Rule = {
   message: 'it allows a data loss that the scenario causes on purpose: {why}',
   hint: 'Check that the data you need still exists.',
   judge: {
-    'invariant-ended': ({ excuse }) =>
-      excuse !== undefined && { facts: { why: excuse } },
+    'invariant-ended': ({ excuse }) => excuse !== undefined && { facts: { why: excuse } },
   },
 };
 

@@ -63,7 +63,9 @@ test('a doubt does not satisfy `fails`', async () => {
   const doubted = scenario('[{ host: m1, run: psql || true, as: query }]');
   expect((await project(`${doubted}fails: { by: query }\n`).run()).code).toBe(1);
 
-  const { code, stdout } = await project(`${doubted}fails: { by: check/script-incomplete }\n`).run();
+  const { code, stdout } = await project(
+    `${doubted}fails: { by: check/script-incomplete }\n`,
+  ).run();
   expect(code, stdout).toBe(2);
 });
 

@@ -59,7 +59,8 @@ function notesOf(
     const judgement = judgeWatches(run, made);
     expect(JSON.stringify(judgeWatches(run, made.toReversed()))).toBe(JSON.stringify(judgement));
     expect(JSON.stringify(run)).toBe(before);
-    if ('notes' in judgement) return judgement.notes.filter(({ effect }) => effect !== 'informs').map(({ code }) => code);
+    if ('notes' in judgement)
+      return judgement.notes.filter(({ effect }) => effect !== 'informs').map(({ code }) => code);
     expect(run.replays).toBe('possible');
     for (const experiment of judgement.experiments) {
       expect(made.map((one) => one.experiment)).not.toContainEqual(experiment);
