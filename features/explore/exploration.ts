@@ -27,13 +27,15 @@ export interface Exploration {
   readonly interrupted: boolean;
   /** Set if nothing was tested, or an essential part was not, with the reason. Such an exploration does not pass. */
   readonly untested?: string | undefined;
-  /** Set if the search ended before its opening did. Absent in reports up to 0.1.8. */
+  /** Set if the search ended before its opening did. Such an exploration does not pass. */
   readonly unfinishedOpening?: UnfinishedOpening | undefined;
+  /** Set with `--no-opening`. */
+  readonly skipsOpening?: boolean;
   /** Set if the storms ran real processes. Absent in reports up to 0.1.8. */
   readonly hasRealProcesses?: boolean;
   readonly storms: number;
   readonly failed: number;
-  /** The runs with real processes that proved nothing, each with a note. With any, the exploration does not pass. */
+  /** The runs that proved nothing, each with a note. With any, the exploration does not pass. */
   readonly inconclusive?: number;
   readonly wallTimeMs: number;
   /** In the order in which they were found. */
@@ -62,8 +64,6 @@ export interface UnfinishedOpening {
   readonly total: number;
   /** The fraction that was attempted. In a merged report, that of the shard that is furthest behind. */
   readonly progress: number;
-  /** True if the project's strict level requires the whole opening, so that the exploration does not pass. */
-  readonly isRequired: boolean;
 }
 
 export interface ConfiguredTimeout {

@@ -53,7 +53,7 @@ import { configuredTimeouts, longestTimeout } from './timeouts.ts';
 import { StormRunner, type Trial } from './trial.ts';
 
 export interface ExploreOptions {
-  /** The total number of storms across all shards. */
+  /** The number of storms besides the opening, across all shards. */
   readonly runs: number;
   readonly seed: number;
   readonly shard: Shard | undefined;
@@ -72,7 +72,8 @@ export interface ExploreOptions {
 type StormTotals = Pick<Exploration, 'storms' | 'failed' | 'coverage'>;
 
 export interface ExploreListener extends FindingsListener {
-  onStorm(totals: StormTotals, number: number, trial: Trial): void;
+  /** `planned` is the number of storms that the search will run, if that is known. */
+  onStorm(totals: StormTotals & { readonly planned?: number }, number: number, trial: Trial): void;
 }
 
 export type ExploreResult = StormTotals &
@@ -86,6 +87,7 @@ export type ExploreResult = StormTotals &
     | 'unconfirmedPatches'
     | 'inconclusive'
     | 'unfinishedOpening'
+    | 'skipsOpening'
   >;
 
 /** The number of the run without a fault. */
@@ -203,11 +205,11 @@ class Explorer {
     };
     const coverage = { ...this.coverage, combinations, opening };
     const notes = noteFields([...this.notes, ...this.misspeltCauses()]);
-    const { runs, shard } = this.options;
+    const { shard, hasOpening } = this.options;
 
     // With more shards than storms, some shards are empty. Do not report those as untested.
     const isShard = shard !== undefined;
-    const isEmptyShard = isShard && shard.index > runs;
+    const isEmptyShard = isShard && shard.index > this.plannedStorms;
     const untested = isEmptyShard
       ? undefined
       : (untestedReason(storms, coverage, isShard) ?? untestedShards(this.trials.subjects));
@@ -217,7 +219,7 @@ class Explorer {
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
       { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
-      { holds: !unfinishedOpening?.isRequired || 'unknown' },
+      { holds: !unfinishedOpening || 'unknown' },
       ...this.findings.claims,
     ]);
 
@@ -230,6 +232,7 @@ class Explorer {
       passed: status === 'pass',
       ...totals,
       ...(inconclusive > 0 && { inconclusive }),
+      ...(!hasOpening && { skipsOpening: true }),
       longestFaultMs: this.longestFaultMs,
       longestTimeout: longestTimeout(this.trials.subjects.flatMap(configuredTimeouts)),
       ...remarkedReleasesOf(this.trials.subjects),
@@ -255,6 +258,11 @@ class Explorer {
     return this.judgedStorms.size;
   }
 
+  /** Across all shards. */
+  private get plannedStorms(): number {
+    return this.opening.length + this.options.runs;
+  }
+
   private get hasBailed(): boolean {
     return this.inconclusive >= MAX_INCONCLUSIVE || this.findings.all.some(this.options.isEnough);
   }
@@ -265,6 +273,7 @@ class Explorer {
     const { hasTimeLimit = false } = this.options;
     const queue = new StormQueue(guides, {
       ...this.options,
+      runs: this.plannedStorms,
       hasOwnService,
       isReal: this.trials.subjects.some(({ isReal }) => isReal),
       opening,
@@ -385,8 +394,10 @@ class Explorer {
     } else await this.record(number, outcome);
 
     removeLogs(trial.logs);
-    const { storms, failed, coverage } = this;
-    this.listener.onStorm({ storms, failed, coverage }, number, trial);
+    const { storms, failed, coverage, plannedStorms: planned } = this;
+    const isPlanKnown = number > CALM_RUN && !this.options.shard && planned < Infinity;
+    const totals = { storms, failed, coverage, ...(isPlanKnown && { planned }) };
+    this.listener.onStorm(totals, number, trial);
 
     const remainingStorm = this.withoutAcceptedCheck(outcome) ?? this.untriedItems(trial);
     if (remainingStorm)

@@ -1,4 +1,4 @@
-/** Finds how much of the opening a search has left untried, and whether it may pass all the same. */
+/** Finds how much of the opening a search has left untried. */
 
 import { unique } from '../../core/base/util/lists.ts';
 import type { Coverage, Exploration, UnfinishedOpening } from './exploration.ts';
@@ -23,7 +23,7 @@ export function findUnfinishedOpening(
   const untried = openingCases(share).filter((name) => !ranStorms.has(name)).length;
   if (untried === 0) return undefined;
 
-  return { untried, total, progress: (total - untried) / total, isRequired: true };
+  return { untried, total, progress: (total - untried) / total };
 }
 
 export function mergeUnfinishedOpenings(
@@ -37,6 +37,5 @@ export function mergeUnfinishedOpenings(
     untried: parts.reduce((sum, { untried }) => sum + untried, 0),
     total: Object.keys(opening).length,
     progress: Math.min(...parts.map(({ progress }) => progress)),
-    isRequired: parts.some(({ isRequired }) => isRequired),
   };
 }

@@ -87,7 +87,7 @@ export async function exploreCommand(
   const folder = findingsFolder(flags);
   const report = openDocument(ignoreConfiguredReporters(command, flags));
   const settings = resolveSettings(loaded, flags);
-  const { runs, seed, shard } = settings;
+  const { seed, shard } = settings;
 
   // Real storms get their threads as the machine has room for them.
   const pool = new RunPool(isReal ? 1 : settings.jobs, 'inline', YOUNG_GENERATION_MB);
@@ -97,7 +97,7 @@ export async function exploreCommand(
     interruption.signal !== undefined || performance.now() - startedAtMs > durationMs;
   const id = explorationId(loaded, settings, flags);
 
-  const progress = new Progress(shard || runs === Infinity ? undefined : runs);
+  const progress = new Progress();
   const runner = isReal
     ? new RealTrialRunner(pool, folder, maskOfFiles(loaded))
     : new TrialRunner(pool, folder);
@@ -180,9 +180,7 @@ function resolveSettings(loaded: LoadedFiles, flags: ExploreFlags): ExploreSetti
     shard: flags.shard,
     jobs: Math.min(maxJobs, jobs),
     isGuided: !flags.unguided,
-    // With `--runs` on built-in systems, skip the opening storms by default. They could use up the few runs of an
-    // existing CI job, which would then get no storms with several faults.
-    hasOpening: flags.opening ?? (flags.runs === undefined || hasOwnRoles(loaded)),
+    hasOpening: flags.opening ?? true,
     vary: flags.vary ?? false,
     isEnough: ({ accepted }) => flags.bail === true && accepted === undefined,
     verifiesDeterminism: flags.verifyDeterminism ?? false,

@@ -21,7 +21,7 @@ Examples:
 
 Exit status:
   0  no findings, or only accepted ones
-  1  at least one finding, or an inconclusive search
+  1  at least one finding (FAIL), or an inconclusive search (UNKNOWN)
   2  invalid input
   3  an internal or plugin error
 `;
@@ -33,18 +33,15 @@ export const addExplore: AddCommand = (program, lazy) =>
     .argument('<file>', 'a cluster file, or a scenario with an optional `nemesis` section')
     .option(
       '--runs <n>',
-      'how many storms to run (default: 100; 500 for your own roles; 20 for real processes; no limit with --for)',
+      'how many storms to run after the opening (default: 100; 500 for your own roles; 20 for real processes; no limit with --for)',
       readRuns,
     )
     .option('--for <duration>', 'stop starting new storms after this long', readDuration)
     .option('--out <directory>', 'where to save findings (default: findings)')
     .addOption(allowCommandsOption())
     .option('--bail', 'stop at the first finding')
-    .option(
-      '--opening',
-      'try single faults first (the default, except with --runs if all roles are built in)',
-    )
-    .option('--no-opening', 'begin with random storms')
+    .addOption(new Option('--opening', 'the default').hideHelp())
+    .option('--no-opening', 'skip the opening, which tries single faults')
     .option('--vary', 'also vary the configuration properties that plugins suggest')
     .option('--unguided', 'generate each storm at random, instead of building on earlier ones')
     .option(

@@ -17,16 +17,14 @@ export class Progress {
   private state = 'observing the cluster before the first storm';
   private failureStatus = '';
 
-  /** `runs` is the total number of storms, if known. */
-  constructor(private readonly runs: number | undefined) {
+  constructor() {
     // A timer, since one run or the shrinking of one storm can take minutes.
     const everyMs = process.stderr.isTTY ? REDRAWN_EVERY_MS : LOGGED_EVERY_MS;
     this.timer = setInterval(() => this.show(), everyMs).unref();
   }
 
-  onStorm({ storms, failed, coverage }: Parameters<ExploreListener['onStorm']>[0]): void {
-    const done =
-      this.runs === undefined ? pluralize(storms, 'storm') : `${storms} of ${this.runs} storms`;
+  onStorm({ storms, planned, failed, coverage }: Parameters<ExploreListener['onStorm']>[0]): void {
+    const done = planned ? `${storms} of ${planned} storms` : pluralize(storms, 'storm');
     const pairs = pluralize(Object.keys(coverage.pairs).length, 'fault/state pair');
     this.state = `${done}, ${failed} failed, ${pairs} covered`;
     this.failureStatus = '';

@@ -30,8 +30,7 @@ const LEVELS_IN_MERGE: Readonly<Record<string, number>> = {
 };
 
 export function upgradeReport(report: Fields): Fields {
-  if (report.schema === FIRST_EXPLORATION_SCHEMA)
-    return { ...upgradeParts(report, { findings: upgradeFinding }), schema: EXPLORATION_SCHEMA };
+  if (report.schema === FIRST_EXPLORATION_SCHEMA) return upgradeExploration(report);
   if (report.schemaVersion !== FIRST_RUN_SCHEMA_VERSION) return report;
 
   const keptAllNames = compareVersions(String(report.quorate), '0.1.10') < 0;
@@ -40,6 +39,16 @@ export function upgradeReport(report: Fields): Fields {
     errors: withHint,
   });
   return { ...upgraded, schemaVersion: JSON_SCHEMA_VERSION };
+}
+
+/** An unfinished opening did not always prevent a pass. Its untried cases then count only as not completed. */
+function upgradeExploration({ unfinishedOpening, ...report }: Fields): Fields {
+  const { isRequired, ...opening } = isRecord(unfinishedOpening) ? unfinishedOpening : {};
+  return {
+    ...upgradeParts(report, { findings: upgradeFinding }),
+    ...(isRequired === true && { unfinishedOpening: opening }),
+    schema: EXPLORATION_SCHEMA,
+  };
 }
 
 function upgradeFinding({ cure, strictLevel: _, ...finding }: Fields): Fields {

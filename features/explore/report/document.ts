@@ -140,9 +140,8 @@ function openingChecks(exploration: Exploration): DocumentCheck[] {
   const message = describeUnfinishedOpening(exploration);
   if (!message) return [];
 
-  const name = 'the opening is finished';
-  if (!exploration.unfinishedOpening?.isRequired) return [{ name, skipped: message }];
-  return [{ name, failure: { message, blocks: list(describeOpening(exploration)) } }];
+  const blocks = list(describeOpening(exploration));
+  return [{ name: 'the opening is finished', failure: { message, blocks } }];
 }
 
 function describeFix({ cause, set = [] }: StormFinding): string[] {
@@ -224,6 +223,7 @@ function verdictOf(exploration: Exploration): string {
     untested?.replace(/\.$/, ''),
     describeFindingCount(unaccepted, storms),
     acceptedCount > 0 && `${pluralize(acceptedCount, 'cause')} accepted`,
+    exploration.skipsOpening && 'the opening was skipped',
     describeUnfinishedOpening(exploration) ?? describeIncompleteCases(exploration),
   ];
   return clauses.filter(Boolean).join('; ');

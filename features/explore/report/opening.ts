@@ -30,10 +30,10 @@ export function describeUnfinishedOpening(exploration: Exploration): string | un
   return `${text}, and needs a search of about ${amount} ${unit === 'm' ? 'min' : unit}`;
 }
 
-/** Returns a clause for the verdict line of a finished opening. A shard's coverage lacks the cases of the others. */
+/** Returns a clause for the verdict line of a pass. A shard's coverage lacks the cases of the others. */
 export function describeIncompleteCases(exploration: Exploration): string | undefined {
-  const { passed, shard, unfinishedOpening, coverage } = exploration;
-  if (!passed || shard || unfinishedOpening) return undefined;
+  const { passed, shard, coverage } = exploration;
+  if (!passed || shard) return undefined;
 
   const counts = Object.values(coverage.opening ?? {});
   const incomplete = counts.filter((count) => count === 0).length;
@@ -51,9 +51,7 @@ function adviceOn(opening: UnfinishedOpening, exploration: Exploration): string 
   const time = neededMs === undefined ? undefined : roundUp(ADVISED_TIME_FACTOR * neededMs);
   const limit = time ? `\`--for ${time.amount}${time.unit}\`` : 'more time in `--for`';
 
-  const advice = `To finish it with time to spare, run \`explore\` with ${limit} as its only limit.`;
-  if (!opening.isRequired) return advice;
-  return `${advice} A pass requires that, unless you pass \`--no-opening\`.`;
+  return `A pass requires all of it. To finish it with time to spare, run \`explore\` with ${limit}.`;
 }
 
 /** The time of the whole search. Counting storms would not do, since others run between those of the opening. */

@@ -33,7 +33,7 @@ const EVENT_OUTAGE_EVERY = { cheap: 2, full: 4 };
 const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
-  /** The total number of storms across all shards. */
+  /** The total number of storms across all shards. The opening is among them, and is never cut short. */
   readonly runs: number;
   readonly seed: number;
   readonly shard: Shard | undefined;
@@ -99,7 +99,7 @@ export class StormQueue {
   private drawAhead(): void {
     const { regular, outages } = this;
 
-    while (this.nextNumber <= this.options.runs && this.hasRoom) {
+    while ((this.openingLeft.length > 0 || this.nextNumber <= this.options.runs) && this.hasRoom) {
       const regularBefore = regular.drawn;
       let storm: Storm | undefined;
       if (this.isOpeningDue) storm = this.takeOpening();
