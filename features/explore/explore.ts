@@ -35,6 +35,7 @@ import type { Coverage, Exploration, StormFinding } from './exploration.ts';
 import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { notesOnAudit } from './history-audit.ts';
+import { LastingDoubts } from './lasting-doubts.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
 import { untestedShards } from './real/clients.ts';
@@ -111,9 +112,10 @@ export async function explore(
   const subjects: ScenarioUnderTest[] = [];
   for (const [index, scenario] of scenarios.entries())
     subjects.push(await prepareScenarioUnderTest(scenario, index, runner, options.vary));
-  return new Explorer(new StormRunner(runner, subjects), options, listener).run(
-    scenarios[0]!.model.file,
-  );
+
+  const trials = new StormRunner(runner, subjects);
+  const doubts = new LastingDoubts(scenarios.map(({ model }) => model));
+  return new Explorer(trials, doubts, options, listener).run(scenarios[0]!.model.file);
 }
 
 class Explorer {
@@ -134,6 +136,7 @@ class Explorer {
 
   constructor(
     private readonly trials: StormRunner,
+    private readonly doubts: LastingDoubts,
     private readonly options: ExploreOptions,
     private readonly listener: ExploreListener,
   ) {
@@ -204,7 +207,9 @@ class Explorer {
       ...this.coverage.opening,
     };
     const coverage = { ...this.coverage, combinations, opening };
-    const notes = noteFields([...this.notes, ...this.misspeltCauses()]);
+    // Without a storm, nothing has had the chance to settle a doubt.
+    const doubts = storms > 0 ? this.doubts.all : [];
+    const notes = noteFields([...doubts, ...this.notes, ...this.misspeltCauses()]);
     const { shard, hasOpening } = this.options;
 
     // With more shards than storms, some shards are empty. Do not report those as untested.
@@ -212,7 +217,9 @@ class Explorer {
     const isEmptyShard = isShard && shard.index > this.plannedStorms;
     const untested = isEmptyShard
       ? undefined
-      : (untestedReason(storms, coverage, isShard) ?? untestedShards(this.trials.subjects));
+      : (untestedReason(storms, coverage, isShard) ??
+        untestedShards(this.trials.subjects) ??
+        (doubts[0] && `Every run has the note \`${doubts[0].code}\`.`));
     const share = shareOfOpening(this.opening, shard);
     const unfinishedOpening = findUnfinishedOpening(share, this.ranOpening);
 
@@ -363,7 +370,7 @@ class Explorer {
   /** A failure with slow clients counts only if it is known, or shows at the full load too. */
   private async atFullLoad(outcome: Outcome): Promise<Outcome> {
     const { trial, diagnoses } = outcome;
-    if (!trial.symptom || trial.storm.quietMs === undefined) return outcome;
+    if (trial.result.passed || trial.storm.quietMs === undefined) return outcome;
     if (diagnoses.length > 0 && diagnoses.every((one) => this.findings.isKnown(one)))
       return { trial, diagnoses: diagnoses.map(withFullLoad) };
 
@@ -377,9 +384,9 @@ class Explorer {
   }
 
   /**
-   * Adds a finished run to the results, which includes shrinking a new failure. A run of real processes that proved
-   * nothing (`doubt`) counts only as inconclusive. Judge simulated storms in order: the guides learn from them, and
-   * the result must not depend on the number of jobs.
+   * Adds a finished run to the results, which includes shrinking a new failure. A run that proved nothing (`doubt`)
+   * counts only as inconclusive. Judge simulated storms in order: the guides learn from them, and the result must not
+   * depend on the number of jobs.
    */
   private async judge(number: number, outcome: Outcome): Promise<void> {
     const { trial } = outcome;
@@ -437,6 +444,7 @@ class Explorer {
     if (coverage && result.passed)
       guide.learn(storm, learnsPoints ? coverage : { ...coverage, points: [] });
 
+    this.doubts.add(trial);
     this.addNotes(number, { trial, diagnoses });
 
     for (const diagnosis of diagnoses) {

@@ -30,9 +30,9 @@ const TITLES: Readonly<Record<string, string>> = {
   [unexplainedRefusal.code]: 'a running server refuses its final read',
   [dirtyRead.code]: 'clients read a value that later disappears',
 };
-const ALWAYS_FAILING = [writeWithoutServer.code, deadServerAnswered.code, dirtyRead.code];
+const ALWAYS_COUNTING = [writeWithoutServer.code, deadServerAnswered.code, dirtyRead.code];
 
-/** Returns the notes that may fail a storm. */
+/** Returns the notes that may keep a storm from passing. */
 export function auditNotes(result: ScenarioResult): Note[] {
   return result.passed ? readNotes(result).filter(({ code }) => code in TITLES) : [];
 }
@@ -51,21 +51,22 @@ export function withTimeToRecover(storm: Storm, result: ScenarioResult): Storm |
   return servers || writesOf.length > 0 ? { ...storm, awaits: { servers, writesOf } } : undefined;
 }
 
-/** Returns the failed result and its symptom, if a note of the audit fails the storm. */
-export function auditFailure(
-  storm: Storm,
-  result: ScenarioResult,
-): { result: ScenarioResult; symptom: FailureSignature } | undefined {
-  const counts = (note: Note) => note.code in TITLES && failsStorm(note, storm);
-  const note = auditNotes(result).find(counts);
-  const judged = applyNotes(result, counts);
-  if (!note || !judged.failure) return undefined;
+/** Gives a storm that has passed the verdict of its audit. A server that has not come back first gets a second run. */
+export function withAudit({ awaits }: Storm, result: ScenarioResult): ScenarioResult {
+  if (!result.passed) return result;
+  return applyNotes(
+    result,
+    (note) =>
+      ALWAYS_COUNTING.includes(note.code) ||
+      (awaits?.servers === true && isAboutFormerReader(note)),
+  );
+}
 
-  const { code } = note;
-  return {
-    result: judged,
-    symptom: { name: code.split('/')[1]!, title: TITLES[code]!, detail: '', isExact: true },
-  };
+/** Undefined unless a note of the audit has failed the storm. */
+export function symptomOfAudit({ failure }: ScenarioResult): FailureSignature | undefined {
+  if (failure?.kind !== 'strict') return undefined;
+  const { by: code } = failure;
+  return { name: code.split('/')[1]!, title: TITLES[code]!, detail: '', isExact: true };
 }
 
 /** Reports what has failed no storm, but remains unexplained. A second real run may have passed by chance. */
@@ -75,11 +76,6 @@ export function notesOnAudit(result: ScenarioResult, isReal: boolean): Diagnosti
     .map(({ code, hint = '' }) =>
       diagnostic(code, {}, `In some storms, ${TITLES[code]} (\`${code}\`). ${english(hint)}`),
     );
-}
-
-function failsStorm(note: Note, { awaits }: Storm): boolean {
-  if (ALWAYS_FAILING.includes(note.code)) return true;
-  return awaits?.servers === true && isAboutFormerReader(note);
 }
 
 function isAboutFormerReader(note: Note): boolean {

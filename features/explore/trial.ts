@@ -16,7 +16,8 @@ import {
 } from '../trials/runner.ts';
 import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
 import { pointsRequestOf } from './chain/windows.ts';
-import { auditFailure, withTimeToRecover } from './history-audit.ts';
+import { symptomOfAudit, withAudit, withTimeToRecover } from './history-audit.ts';
+import { doubtIfUnknown } from './real/doubt.ts';
 import { optionalSteps } from './real/optional-steps.ts';
 import type { RealEvidence, StormOutput, StormRunOptions } from './real/runner.ts';
 import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
@@ -176,12 +177,13 @@ export class StormRunner {
   }
 
   async trialOf(storm: Storm, output: StormOutput): Promise<Trial> {
-    const { result, coverage, harms, doubt, logs } = output;
+    const { coverage, harms, logs } = output;
+    const result = output.doubt ? output.result : withAudit(storm, output.result);
+    const doubt = output.doubt ?? doubtIfUnknown(result);
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
-    const symptom = doubt ? undefined : classifyFailure(result, phase);
-    const audited = doubt ? undefined : auditFailure(storm, result);
+    const symptom = doubt ? undefined : (symptomOfAudit(result) ?? classifyFailure(result, phase));
 
-    await output.completeLogs?.(audited?.result ?? result);
-    return { storm, result, coverage, harms, phase, symptom, doubt, logs, ...audited };
+    await output.completeLogs?.(result);
+    return { storm, result, coverage, harms, phase, symptom, doubt, logs };
   }
 }

@@ -287,7 +287,7 @@ test('`run` masks generated secrets, and keeps ordinary values and the name', as
 test('`explore` masks generated secrets', async () => {
   await runAndSearch(
     await generatedProject(1),
-    `explore fails.yaml --runs 1 ${OF_TRIALS} --out findings`,
+    `explore fails.yaml --no-opening --runs 1 ${OF_TRIALS} --out findings`,
     1,
   );
 });

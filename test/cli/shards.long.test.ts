@@ -19,7 +19,7 @@ export default definePlugin({ name: 'store', summary: 'Stores', commands: { put 
   test.each([
     ['shards', (n: number) => `run put.yaml --seeds 1..2 --shard ${n}/2 --pass-with-no-tests`],
     ['separate sweeps', (n: number) => `run put.yaml --seeds ${n}..${n}`],
-    ['explorations', (n: number) => `explore put.yaml --runs 2 --shard ${n}/2`],
+    ['explorations', (n: number) => `explore put.yaml --no-opening --runs 2 --shard ${n}/2`],
   ])('%s no longer merge', async (_, command) => {
     const [here, there] = [tempProject(FILES), tempProject(FILES)];
     await here.run(`${command(1)} -j 1 --reporter json=reports/1.json`);

@@ -69,6 +69,25 @@ describe('the reports of earlier releases open', () => {
     expect(scenarios[0]).not.toHaveProperty('brokeAsTold');
   });
 
+  test.each([
+    [false, 0, /PASS .*4 of the opening's 6 cases not completed/],
+    [true, 1, /UNKNOWN .*the opening is unfinished/],
+  ])(
+    'an unfinished opening that was required (%s) keeps its verdict',
+    async (isRequired, code, verdict) => {
+      const file = damaged('0.1.10/findings.json', {
+        findings: [],
+        passed: !isRequired,
+        'unfinishedOpening.isRequired': isRequired,
+      });
+      const merged = await quorate(['merge-reports', file], {}, folder);
+      expect([merged.code, unwrapped(merged.stdout)]).toEqual([
+        code,
+        expect.stringMatching(verdict),
+      ]);
+    },
+  );
+
   test('a finding during a fault is no longer named as one after it', () => {
     expect(readReports([join(REPORTS, '0.1.10/findings.json')])).toMatchObject([
       { findings: [{ cause: 'no-quorumpeermain-is-leader-during-pause' }] },

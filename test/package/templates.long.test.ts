@@ -71,7 +71,7 @@ function scriptsOf(path: string): string[] {
 function shortened(command: string): string[] {
   if (/--shard [2-7]\/8 /.test(command)) return [];
   const ofTwo = command.replace('--shard 1/8', '--shard 1/2').replace('--shard 8/8', '--shard 2/2');
-  if (command.startsWith('explore')) return [`${ofTwo} --runs 2 -j 1`];
+  if (command.startsWith('explore')) return [`${ofTwo} --no-opening --runs 2 -j 1`];
   return [ofTwo.replace(/--seeds (\d+)\.\.(\d+)/, '--seeds $1,$2')];
 }
 

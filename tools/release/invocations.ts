@@ -43,7 +43,9 @@ export const INVOCATIONS: Readonly<Record<string, Invocation>> = {
   rehearse: {
     command: `rehearse etc slower --no-faults -j 1 --out plan ${WITH_JSON} ${OF_TRIALS}`,
   },
-  explore: { command: `explore impatient.yaml --runs 2 -j 1 ${WITH_JSON} ${OF_TRIALS}` },
+  explore: {
+    command: `explore impatient.yaml --no-opening --runs 2 -j 1 ${WITH_JSON} ${OF_TRIALS}`,
+  },
   'merge-reports': {
     command: `merge-reports shard-1.json shard-2.json ${WITH_JSON}`,
     after: [shard(1), shard(2)],

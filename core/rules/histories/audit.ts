@@ -51,6 +51,8 @@ export type AuditFinding =
       readonly server: string;
       readonly why: string;
       readonly hasStoppedServing: boolean;
+      /** It has stopped serving, and has had `RECOVERY_US` to come back. */
+      readonly isOverdue?: boolean;
     };
 
 /** The times of a run's faults, and what they leave behind. */
@@ -67,6 +69,9 @@ interface Recovery {
 
 /** The threads of a real process may run for a moment after the signal was sent. */
 const SIGNAL_DELAY_US = 100_000;
+
+/** A server that still does not answer this long after the faults is taken to be broken, and not just slow. */
+export const RECOVERY_US = 60_000_000;
 
 export function auditHistory(input: AuditInput): AuditFinding[] {
   const recovery = recoveryOf(input);
@@ -170,9 +175,10 @@ function missingFinalReadsOfKey(
   const stopped = recovery ? stoppedServing(reads, { serving, silent }, recovery) : [];
   const unexplained = recovery ? unexplainedRefusers(reads, { serving, silent }, recovery) : [];
 
-  return unanswered.flatMap(({ server = '', outcome, error: why }): AuditFinding[] => {
+  return unanswered.flatMap(({ server = '', outcome, error: why, fromUs }): AuditFinding[] => {
     const hasStoppedServing = recovery?.isExpected === true && stopped.includes(server);
-    const facts = { server, why, hasStoppedServing };
+    const isOverdue = hasStoppedServing && fromUs - recovery.settledUs >= RECOVERY_US;
+    const facts = { server, why, hasStoppedServing, ...(isOverdue && { isOverdue }) };
 
     if (hasPatientFinalReads && outcome === 'unknown') return [{ kind: 'unread-server', ...facts }];
     if (hasStoppedServing) return [{ kind: 'server-not-back', ...facts }];

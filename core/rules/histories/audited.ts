@@ -4,7 +4,7 @@
  * nothing.
  */
 
-import { type Facts, isMessage } from '../../base/errors/message.ts';
+import { type Facts, isMessage, msg } from '../../base/errors/message.ts';
 import type { Observation } from '../../base/observation.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import type { Finding, JudgeContext } from '../rule.ts';
@@ -17,7 +17,16 @@ declare module '../../base/observation.ts' {
   }
 }
 
-export function factsOfFinding({ workload, finding }: Observation<'history-audited'>): Facts {
+/** A server that has had time to recover was seen not to. */
+export function toFinding(audited: Observation<'history-audited'>): Finding {
+  const facts = factsOfFinding(audited);
+  if (!('isOverdue' in audited.finding)) return { facts };
+
+  const hint = msg`[overdue-server] The faults had been over for more than a minute. Read its log.`;
+  return { facts, hint, isRefutation: true };
+}
+
+function factsOfFinding({ workload, finding }: Observation<'history-audited'>): Facts {
   if ('atUs' in finding) {
     const { kind: _, atUs, ...facts } = finding;
     return { workload, ...facts, time: formatPlainSeconds(atUs) };
@@ -33,7 +42,7 @@ export function findingOfKind(
   audited: Observation<'history-audited'>,
 ): Finding | undefined {
   const applies = audited.finding.kind === kind && !audited.hasHistoryFailed;
-  return applies ? { facts: factsOfFinding(audited) } : undefined;
+  return applies ? toFinding(audited) : undefined;
 }
 
 /** Whether the note of only-reads.ts already says that the workload's writes are missing. */

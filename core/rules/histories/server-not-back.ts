@@ -1,7 +1,7 @@
 /**
  * A server answered reads before the faults, is running, and refuses its final read although the faults are over. It
  * has not recovered, and its copy of the data went unchecked. A deposed leader rightly refuses, so the audit leaves out
- * a server whose place another has taken.
+ * a server whose place another has taken. The note refutes once the server has had a minute to recover.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -36,6 +36,11 @@ export function examples(): Example[] {
       shows: 'a server has not recovered',
       observation: audited,
       gives: { says: 'm2 answered reads before the faults' },
+    },
+    {
+      shows: 'it has had time to',
+      observation: { ...audited, finding: { ...finding, isOverdue: true } },
+      gives: { says: 'over for more than a minute', isRefutation: true },
     },
     {
       shows: 'a history that fails needs no note',

@@ -4,7 +4,7 @@
  */
 
 import type { Example, Rule } from '../rule.ts';
-import { factsOfFinding } from './audited.ts';
+import { toFinding } from './audited.ts';
 
 export const unreadServer: Rule = {
   code: 'check/unread-server',
@@ -12,8 +12,7 @@ export const unreadServer: Rule = {
   message: 'the data on {server} was not verified, because its final read ended with: {why}',
   hint: "List a refusal under the read's `failed` (in a plugin, throw `RefusedError`), and an answer that means no data under `empty`. Heal partitions before the timeline ends.",
   judge: {
-    'history-audited': (audited) =>
-      audited.finding.kind === 'unread-server' && { facts: factsOfFinding(audited) },
+    'history-audited': (audited) => audited.finding.kind === 'unread-server' && toFinding(audited),
   },
 };
 

@@ -32,7 +32,7 @@ export async function diagnose(trial: Trial, trials: StormRunner): Promise<Storm
     if (!fixedStorm) continue;
 
     const rerun = await trials.attempt(fixedStorm);
-    if (!rerun || isSameSymptom(rerun.symptom, symptom)) continue;
+    if (!rerun || rerun.doubt || isSameSymptom(rerun.symptom, symptom)) continue;
 
     return rerun.result.interrupted ? [] : [{ trial, cause }, ...(await diagnose(rerun, trials))];
   }

@@ -1,4 +1,4 @@
-/** Decides whether a run with real processes is evidence about the service. */
+/** Decides whether a run is evidence about the service. One with real processes has more reasons not to be. */
 
 import { english } from '../../../core/base/errors/message.ts';
 import type { Note } from '../../../core/result/note.ts';
@@ -8,7 +8,7 @@ import { isStepGap, scriptIncomplete } from '../../../core/rules/commands/script
 import { unreadServer } from '../../../core/rules/histories/unread-server.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { humanDuration } from '../../../report/text/units.ts';
-import { unsupportedDiskCall } from '../../real/rules/unsupported-disk-call.ts';
+import { dataOutsideDisk } from '../../services/rules/data-outside-disk.ts';
 import { memberExited } from '../../services/rules/member-exited.ts';
 import { type Diagnostic, diagnostic } from '../../trials/diagnostic.ts';
 
@@ -23,11 +23,11 @@ const MAX_LAG_MS = 2_000;
 /** A run that fails this quickly has waited for nothing, and starting it keeps any machine busy. */
 const MIN_MEASURED_MS = 5_000;
 /** With these notes, a run has passed without checking all that it should. */
-const UNCHECKED = [unreadServer.code, scriptIncomplete.code];
+const UNCHECKED = [unreadServer.code, scriptIncomplete.code, dataOutsideDisk.code];
 
 /**
  * Returns why the run's verdict cannot be trusted, if there is a reason: it passed with a check left undone, it ended
- * with an error instead of an ordinary failure (exit code 1), or a slow machine or an unsupported call could explain its
+ * with an error instead of an ordinary failure (exit code 1), or a slow machine or a note could explain its
  * failure. `load` is the machine's load during the run, from 0 to 1.
  */
 export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
@@ -37,12 +37,18 @@ export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefi
   if (failure.kind === 'machine/program-threw') return undefined;
   if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.hint };
 
-  const unsupportedCall = readNotes(result).find(({ code }) => code === unsupportedDiskCall.code);
-  if (unsupportedCall) return doubtFromNote(unsupportedCall);
-
   const lagMs = realProcesses?.lagMs ?? 0;
   const isSlow = lagMs > MAX_LAG_MS || (load > MAX_LOAD && virtualTimeMs >= MIN_MEASURED_MS);
-  return isSlow && !isWrongAtAnySpeed(result) ? { kind: 'slow-machine', load, lagMs } : undefined;
+  if (isSlow && !isWrongAtAnySpeed(result)) return { kind: 'slow-machine', load, lagMs };
+
+  const possibleCause = readNotes(result).find(({ mayCauseFailure }) => mayCauseFailure);
+  return possibleCause && doubtFromNote(possibleCause);
+}
+
+export function doubtIfUnknown({ failure }: ScenarioResult): Doubt | undefined {
+  return failure?.isUnknown
+    ? { kind: 'no-verdict', why: failure.message, hint: failure.hint }
+    : undefined;
 }
 
 function doubtAboutPass(result: ScenarioResult): Doubt | undefined {

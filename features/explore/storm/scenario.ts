@@ -2,6 +2,7 @@
 
 import { unique } from '../../../core/base/util/lists.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
+import { RECOVERY_US } from '../../../core/rules/histories/audit.ts';
 import type { Phase } from '../../trials/facts.ts';
 import { namesBoundIn, unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
@@ -22,8 +23,6 @@ import {
 
 /** Lets daemons finish shutting down, because a restart skips those that are still running. */
 const UNTIL_STOPPED = { wait: '30s' };
-/** How long a server has to answer reads again after the service has recovered. */
-const UNTIL_SERVERS_ANSWER = '1m';
 /**
  * How recovery is checked in each phase. `handles` are the `as` names for the fault or heal, and for the wait after it.
  */
@@ -156,7 +155,7 @@ class StormTimeline {
       .filter(({ handle }) => writesOf.includes(handle))
       .map(({ handle }) => ({ measure: `${handle}.acknowledged-writes`, since, is: 'at least 1' }));
 
-    this.steps.push({ wait: servers ? UNTIL_SERVERS_ANSWER : '1s', as: since });
+    this.steps.push({ wait: servers ? formatDuration(RECOVERY_US) : '1s', as: since });
     this.addCheck('after-healing', checks);
   }
 

@@ -77,9 +77,9 @@ export function mayHaveSlowedClients({ storm: { quietMs }, result }: Trial): boo
 
 /** Reports harm that only the run with slow clients had. It may be a bug, or just a lease that they failed to renew. */
 export function notesOnSlowClients(slowed: Trial, full: Trial): Diagnostic[] {
-  const symptom = slowed.symptom!;
-  const isRepeated = isSameSymptom(full.symptom, symptom);
-  if (!slowed.harms.some(isSevere) || isRepeated || full.result.interrupted) return [];
+  const { symptom, harms } = slowed;
+  if (!symptom || !harms.some(isSevere)) return [];
+  if (isSameSymptom(full.symptom, symptom) || full.result.interrupted) return [];
 
   const option = `slow-when-quiet: ${formatStormDuration(slowed.storm.quietMs!)}`;
   const text =

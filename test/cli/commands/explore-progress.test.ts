@@ -10,10 +10,10 @@ test('without a terminal there is a line every 10 s, also while no storm ends', 
     write.mockRestore();
     vi.useRealTimers();
   });
-  const progress = new Progress(5);
+  const progress = new Progress();
   vi.advanceTimersByTime(10_000);
   const coverage = { states: {}, transitions: {}, kinds: {}, pairs: {} };
-  progress.onStorm({ storms: 1, failed: 0, coverage });
+  progress.onStorm({ storms: 1, planned: 5, failed: 0, coverage });
   progress.onFailure(2, 'it breaks');
   vi.advanceTimersByTime(10_000);
   progress.end();

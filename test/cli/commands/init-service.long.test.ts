@@ -32,7 +32,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 test.each([
   ['run', [join(folder, 'scenarios'), '--strict', '--executor', 'inline'], 'my-news/edit'],
-  ['explore', [cluster, '--runs', '1'], 'MyNews'],
+  ['explore', [cluster, '--no-opening', '--runs', '1'], 'MyNews'],
   ['assess', [cluster, '--only', 'MyNews is killed'], 'MyNews is killed'],
   ['rehearse', [before, after, '--no-faults'], 'MyNews on s2'],
 ])('a new service passes `quorate %s`', async (command, words, subject) => {

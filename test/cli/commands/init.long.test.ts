@@ -14,7 +14,7 @@ test('the scenarios of a new plugin pass with every executor', async () => {
 
 test.each([
   ['assess', '--only', 'loses power'],
-  ['explore', '--runs', '2'],
+  ['explore', '--no-opening', '--runs', '2'],
 ])('`quorate %s` passes with a new plugin', async (command, ...flags) => {
   const words = [command, 'templates/plugin/scenarios/cluster.yaml', ...flags, '-j', '1'];
   const { code, stdout } = await quorate([...words, '--reporter', 'json']);

@@ -44,7 +44,7 @@ test.each([
   ['run hello.yaml', 'hello.yaml'],
   ['validate hello.yaml', 'hello.yaml'],
   ['merge-reports blob.json', 'hello.yaml'],
-  ['explore cluster.yaml --runs 1 -j 1', 'cluster.yaml'],
+  ['explore cluster.yaml --no-opening --runs 1 -j 1', 'cluster.yaml'],
 ])('`%s` writes `file` and `skipped`, except under Jenkins', async (command, file) => {
   expect(await attributesOf(command)).toEqual({ ...FULL, file });
   expect(await attributesOf(command, JENKINS)).toEqual(XUNIT);

@@ -31,17 +31,9 @@ workloads: { users: { workload: node/clients, host: c1 } }
 timeline: [{ wait: 5s }]
 nemesis: { kinds: [kill], targets: [s1] }`;
 
-function search(strictLevel: number) {
-  return explorer({
-    'store.cjs': STORE,
-    'test.yaml': SCENARIO,
-    'quorate.config.yaml': `strictLevel: ${strictLevel}`,
-  }).explore('test.yaml', '--runs', '2');
-}
-
-test('a dirty read is a finding from level 5, and a note below it', async () => {
-  expect.soft(await search(5)).toMatchObject({ code: 1, findings: [{ cause: 'dirty-read' }] });
-
-  const { code, notes } = await search(4);
-  expect([code, notes.join()]).toEqual([0, expect.stringContaining('check/dirty-read')]);
+test('a dirty read is a finding, whose file fails', async () => {
+  const here = explorer({ 'store.cjs': STORE, 'test.yaml': SCENARIO });
+  const { code, findings } = await here.explore('test.yaml', '--runs', '1', '--bail');
+  expect({ code, findings }).toMatchObject({ code: 1, findings: [{ cause: 'dirty-read' }] });
+  expect((await here.run('run', findings[0]!.scenario!.file)).stdout).toContain(' FAIL ');
 });

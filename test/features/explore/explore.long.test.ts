@@ -53,7 +53,7 @@ describe('a failure that takes two faults', () => {
       'nemesis: { spare: majority of QuorumPeerMain,',
     );
     const here = explorer({ 'a.yaml': ensemble(spared) });
-    expect(await here.explore('a.yaml', '--runs', '10')).toMatchObject({
+    expect(await here.explore('a.yaml', '--no-opening', '--runs', '10')).toMatchObject({
       code: 0,
       storms: 10,
       failed: 0,
@@ -69,19 +69,19 @@ describe('a failure that each kill causes', () => {
 
   test('is one finding, whatever the number of threads, also when storms are varied', async () => {
     const here = explorer({ 'a.yaml': ensemble(`${KILLED} }`) });
-    const one = await here.explore('a.yaml', '--runs', '40');
+    const one = await here.explore('a.yaml', '--no-opening', '--runs', '40');
     expect(one.findings).toMatchObject([{ cause: CAUSE, storms: one.failed }]);
     expect(one.failed).toBeGreaterThan(5);
-    expect(timeless(await here.explore('a.yaml', '--runs', '40', '-j', '2'))).toEqual(
-      timeless(one),
-    );
+    expect(
+      timeless(await here.explore('a.yaml', '--no-opening', '--runs', '40', '-j', '2')),
+    ).toEqual(timeless(one));
   });
 
   test('can be accepted with a reason', async () => {
     const here = explorer({
       'a.yaml': ensemble(`${KILLED}, accept: { cause: ${CAUSE}, because: we know } }`),
     });
-    expect(await here.explore('a.yaml', '--runs', '6')).toMatchObject({
+    expect(await here.explore('a.yaml', '--no-opening', '--runs', '6')).toMatchObject({
       code: 0,
       findings: [{ cause: CAUSE, accepted: 'we know' }],
     });
@@ -96,6 +96,7 @@ describe('a failure that each kill causes', () => {
         'a.yaml',
         '-j',
         '1',
+        '--no-opening',
         '--runs',
         '9',
         ...words,

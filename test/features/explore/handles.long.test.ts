@@ -16,7 +16,9 @@ test.each(
     },
   }),
 )('`explore` avoids the names of %s', async (_, files) => {
-  expect(await relayProject(files).explore('a.yaml', '--runs', '2')).toMatchObject({ code: 0 });
+  expect(await relayProject(files).explore('a.yaml', '--no-opening', '--runs', '2')).toMatchObject({
+    code: 0,
+  });
 });
 
 test('the handles within a chain avoid them too', async () => {

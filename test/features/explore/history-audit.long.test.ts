@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { verdictOf } from '../../../core/result/verdict.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
 import { buildSubject } from '../../../features/explore/build-subject.ts';
 import { notesOnAudit } from '../../../features/explore/history-audit.ts';
@@ -40,12 +41,7 @@ const ACTIONS = [
   { step: { wait: '6s' } },
 ];
 
-async function runStorm(
-  refusesSeconds: number,
-  address: string,
-  projectLevel?: 5,
-  changes?: Partial<RoundStorm>,
-) {
+async function runStorm(refusesSeconds: number, address: string, changes?: Partial<RoundStorm>) {
   const directory = project({ 'database.cjs': DATABASE, 'store.cjs': STORE });
   const operations = {
     add: { run: `curl -fsS ${address}/\${{ value }}`, failed: 22 },
@@ -73,25 +69,26 @@ async function runStorm(
     actions: ACTIONS,
     paced: { repair: '1s' },
   };
-  return new StormRunner(runner, [subject], projectLevel).run({ ...storm, ...changes });
+  return new StormRunner(runner, [subject]).run({ ...storm, ...changes });
 }
 
 test('a server that never answers again fails a storm, but a slow one does not', async () => {
-  expect((await runStorm(9_999, '${{ server }}')).symptom?.name).toBe('server-not-back');
+  const broken = await runStorm(9_999, '${{ server }}');
+  expect([broken.symptom?.name, verdictOf(broken.result)]).toEqual(['server-not-back', 'fail']);
 
   const { result } = await runStorm(50, '${{ server }}');
   expect(result).toMatchObject({ passed: true, vacuous: [{ code: 'check/server-not-back' }] });
 });
 
 test('a server that refuses, but was not read before the fault, gets a note', async () => {
-  const { result } = await runStorm(9_999, '${{ server }}', 5, { actions: ACTIONS.slice(1) });
+  const { result } = await runStorm(9_999, '${{ server }}', { actions: ACTIONS.slice(1) });
   expect(notesOnAudit(result, false)).toMatchObject([{ code: 'check/unexplained-refusal' }]);
 });
 
 test('a second run that waits for a write fails only if none succeeds', async () => {
   const awaits = { servers: true, writesOf: ['clients'] };
   const rerun = (actions: Storm['actions']) =>
-    runStorm(0, '${{ server }}', undefined, {
+    runStorm(0, '${{ server }}', {
       actions,
       awaits,
       skipsWaits: true,
@@ -104,10 +101,9 @@ test('a second run that waits for a write fails only if none succeeds', async ()
   expect(phase).toBe('after-healing');
 });
 
-test('an answer in place of a dead server fails a storm only in a project of level 5', async () => {
-  const elsewhere = '-H X-Server:${{ server }} db';
-  expect((await runStorm(0, elsewhere, 5)).symptom?.name).toBe('dead-server-answered');
-
-  const { result } = await runStorm(0, elsewhere);
-  expect(notesOnAudit(result, false)).toMatchObject([{ code: 'check/dead-server-answered' }]);
+test('an answer in place of a dead server makes a storm inconclusive', async () => {
+  expect(await runStorm(0, '-H X-Server:${{ server }} db')).toMatchObject({
+    symptom: undefined,
+    doubt: { why: expect.stringContaining('while that server was dead') },
+  });
 });

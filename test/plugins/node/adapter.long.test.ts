@@ -8,7 +8,7 @@ import { ADAPTER, adapterCluster, USERS } from './adapter-support.ts';
 import { project } from './support.ts';
 
 test.each([
-  ['explore', 'storms.yaml', '--runs', '8'],
+  ['explore', 'storms.yaml', '--no-opening', '--runs', '8'],
   ['assess', 'cluster.yaml'],
 ])('%s spares the adapter', async (...words) => {
   const directory = project({

@@ -59,7 +59,16 @@ test('the run, explore and ui pages and saved findings contain no planted marker
   ]);
   const run = await here.run('run', 'lab.yaml', '--reporter', 'html=out/run.html');
   const html = ['--reporter', 'html=out/explore.html'];
-  const explore = await here.run('explore', 'lab.yaml', '--runs', '1', '--out', 'found', ...html);
+  const explore = await here.run(
+    'explore',
+    'lab.yaml',
+    '--no-opening',
+    '--runs',
+    '1',
+    '--out',
+    'found',
+    ...html,
+  );
   const ui = await here.run('ui', '.', '--export', 'out');
   expect([run.code, explore.code, ui.code]).toEqual([1, 1, 0]);
   const findings = here.files().filter((name) => name.startsWith('found/'));

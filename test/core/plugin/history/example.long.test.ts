@@ -33,7 +33,7 @@ test('`explore` shrinks the stale read to one fault, and its page shows the hist
 });
 
 test('with majority reads, the example passes storms and gives the same traces in threads', async () => {
-  const flags = ['--runs', '2', '-j', '1', '--verify-determinism'];
+  const flags = ['--no-opening', '--runs', '2', '-j', '1', '--verify-determinism'];
   const { code, stdout } = await quorate(['explore', 'fixed.yaml', ...flags], {}, copyOfExample());
   expect(code, stdout).toBe(0);
 });

@@ -60,5 +60,7 @@ test('init and every verdict name a patch release, which needs no acceptance', a
   expect(code).toBe(0);
   expect(stdout.match(remark)).toHaveLength(1);
   expect((await run('assess', 'cluster.yaml', '--quick')).stdout).toMatch(remark);
-  expect((await run('explore', 'cluster.yaml', '--runs', '1')).stdout).toMatch(remark);
+  expect((await run('explore', 'cluster.yaml', '--no-opening', '--runs', '1')).stdout).toMatch(
+    remark,
+  );
 });

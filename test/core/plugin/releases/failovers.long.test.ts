@@ -118,7 +118,16 @@ timeline: []
 never: { count: leader QuorumPeerMain, is: 0 }
 `,
   });
-  const flags = ['--runs', '6', '--bail', '-j', '1', '--software', 'zookeeper=3.9.5'];
+  const flags = [
+    '--no-opening',
+    '--runs',
+    '6',
+    '--bail',
+    '-j',
+    '1',
+    '--software',
+    'zookeeper=3.9.5',
+  ];
   expect(await here.run('explore', 'storms.yaml', ...flags)).toMatchObject({ code: 1 });
   const finding = here.files().find((name) => name.startsWith('findings/'))!;
   expect(here.read(finding)).toMatch(/software:\s+(\{ )?zookeeper: 3\.9\.5/);

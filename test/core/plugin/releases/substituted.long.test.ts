@@ -22,7 +22,7 @@ test.each([
   ['assess cluster.yaml --only z1', '(PASS|FAIL|UNKNOWN) Cluster .*'],
   ['assess cluster.yaml --only z1 --against cluster.yaml', '(PASS|FAIL|UNKNOWN) Cluster .*'],
   ['rehearse cluster.yaml', '(PASS|FAIL|UNKNOWN) Cluster .*'],
-  ['explore cluster.yaml --runs 1', '(PASS|FAIL|UNKNOWN) .*'],
+  ['explore cluster.yaml --no-opening --runs 1', '(PASS|FAIL|UNKNOWN) .*'],
 ])('`%s` names the substitution next to its verdict', async (command, verdict) => {
   const { stdout, stderr } = await projectWith('3.11.1').run(...command.split(' '));
   expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(new RegExp(verdict + PHRASE));

@@ -172,7 +172,7 @@ test.concurrent("a timeline's faults are healed, and each cell needs a storm", a
     [{ fault: 'kill', process: 'Member' }],
     more,
   );
-  const report = await here.explore('a.yaml', '--allow-commands', '--runs', '1');
+  const report = await here.explore('a.yaml', '--allow-commands', '--no-opening', '--runs', '1');
   expect(report).toMatchObject({ code: 1, storms: 1, failed: 0 });
   expect(report.untested).toContain('scenario 2');
   const shard = { ...report, passed: true, untested: undefined };

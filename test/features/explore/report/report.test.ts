@@ -103,7 +103,7 @@ const SHORT_SEARCH = {
     opening: { a: 1, b: 0, c: 0, d: 0 },
   },
 };
-const UNFINISHED = { untried: 3, total: 4, progress: 0.25, isRequired: true };
+const UNFINISHED = { untried: 3, total: 4, progress: 0.25 };
 
 test.each(FORMATS)('%s names an unfinished opening, and the time for it', async (format) => {
   const text = await report(format, { ...SHORT_SEARCH, unfinishedOpening: UNFINISHED });

@@ -25,27 +25,16 @@ const OPENING = [
 
 test('the shards of a search run each storm of the opening once', async () => {
   const here = outboxProject('none');
-  const shard = (name: string) => here.explore('a.yaml', '--runs', '15', '--shard', name);
+  const shard = (name: string) => here.explore('a.yaml', '--runs', '2', '--shard', name);
   const merged = combineShardExplorations([await shard('1/2'), await shard('2/2')]);
   expect(merged).toMatchObject({ passed: true, storms: 15 });
   expect(Object.entries(merged.coverage.opening!)).toEqual(OPENING.map((name) => [name, 1]));
 });
 
-test('a short search says how much of the opening it has completed', async () => {
-  const { stdout } = await outboxProject('none').run('explore', 'a.yaml', '--runs', '2');
-  expect(stdout).toContain('Completed 2 of the 13 cases');
-});
-
 test.each(['1', '2'])(
   'with seed %s, one pause of a follower is found in its turn',
   async (seed) => {
-    const { findings } = await outboxProject('drift').explore(
-      'a.yaml',
-      '--runs',
-      '5',
-      '--seed',
-      seed,
-    );
+    const { findings } = await outboxProject('drift').explore('a.yaml', '--bail', '--seed', seed);
     expect(findings).toMatchObject([
       { first: 5, faults: [expect.stringMatching(/pause.*receiving Peer.* # for 15s$/)] },
     ]);
@@ -54,7 +43,7 @@ test.each(['1', '2'])(
 
 test('a limit on retries is found by an outage that begins at an event', async () => {
   const here = outboxProject('retries');
-  const { findings } = await here.explore('a.yaml', '--runs', '13');
+  const { findings } = await here.explore('a.yaml', '--runs', '1', '--bail');
   expect(findings).toMatchObject([
     {
       first: 12,
@@ -78,20 +67,12 @@ test.each([
 
 test('no single fault is longer than `outage`', async () => {
   const here = outboxProject('drift', 'nemesis: { outage: 10s }');
-  expect(await here.explore('a.yaml', '--runs', '6')).toMatchObject({ code: 0 });
-});
-
-test('with --runs, built-in roles get the opening only on request', async () => {
-  const here = explorer({ 'a.yaml': ensemble('') });
-  expect((await here.explore('a.yaml', '--runs', '1')).coverage.opening).toEqual({});
-  const { code, coverage } = await here.explore('a.yaml', '--runs', '6', '--opening');
-  expect(code).toBe(0);
-  expect(coverage.opening).toMatchObject({ 'kill of follower QuorumPeerMain': 1 });
+  expect(await here.explore('a.yaml', '--runs', '1')).toMatchObject({ code: 0 });
 });
 
 test('if a state could select a spared host, each other host is hit', async () => {
   const here = explorer({ 'a.yaml': ensemble('nemesis: { kinds: kill, spare: m1 }') });
-  const { coverage } = await here.explore('a.yaml', '--runs', '2', '--opening');
+  const { coverage } = await here.explore('a.yaml', '--runs', '1');
   expect(coverage.opening).toEqual({
     'kill of QuorumPeerMain on m2': 1,
     'kill of QuorumPeerMain on m3': 1,
@@ -101,7 +82,7 @@ test('if a state could select a spared host, each other host is hit', async () =
 test('a short `within` counts from the fault', async () => {
   const rules = 'nemesis: { kinds: pause, within: 8s }';
   const here = explorer({ 'a.yaml': ensemble(rules).replace('every: 5s', 'every: 1s') });
-  const { findings } = await here.explore('a.yaml', '--runs', '1', '--opening');
+  const { findings } = await here.explore('a.yaml', '--runs', '1', '--bail');
   expect(findings).toMatchObject([{ title: expect.stringContaining('during a fault') }]);
 });
 

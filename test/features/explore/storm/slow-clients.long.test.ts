@@ -123,7 +123,7 @@ timeline:
   - expect: { measure: pings.errors, since: cut, is: 0 }`,
   );
   here.write('front.js', here.read('front.js').replace('pause(250)', 'pause(50)'));
-  const { stdout } = await here.run('run', 'b.yaml', '--strict', '--executor', 'inline');
+  const { stdout } = await here.run('run', 'b.yaml', '--executor', 'inline');
   expect(stdout).toContain('check/false-later');
 });
 

@@ -1077,6 +1077,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'id-is-recorded': '请删除 `version`：运行会记录镜像的 id',
   'volume-forms': '`/PATH`、`tmpfs:/PATH`、`./SOURCE:/PATH` 或 `./SOURCE:/PATH:ro`',
   'data-in-layer': '{1} 上的一个容器在它的卷之外写入了 {2}，断电不会使那里丢失任何内容',
+  'overdue-server': '故障已经结束一分多钟。请查看它的日志。',
   'add-volume': '如果某个文件保存着服务的数据，请把它所在的目录加入 `volumes`。',
   'one-user-in-image':
     '如果它是在切换用户或更改文件所有者时失败的，请把 `user` 设为运行该服务的用户：这里的容器只有一个用户。',
