@@ -88,7 +88,7 @@ export async function compareCommand(
 
   if (flags.json) page.json(comparisons);
   else page.print(formatComparisonTotals(comparisons));
-  return exitCodeOf(comparisons);
+  return exitCodeOf(comparisons.filter((_, at) => scenarios[at]!.skip === undefined));
 }
 
 function checkConflicts({ save, saved, keepLogs }: CompareFlags): void {
@@ -150,9 +150,9 @@ async function planRealRuns(
   return { planned, real: await prepareRealRuns(runnable, options) };
 }
 
-/** Returns 3 if a run crashed or hit a limit, 1 if outcomes differ, 2 if nothing could be compared, or else 0. */
+/** Returns 3 if a run crashed or hit a limit, 2 if nothing was compared, 0 if all was and is the same, or else 1. */
 function exitCodeOf(comparisons: readonly ScenarioComparison[]): number {
   if (comparisons.some(({ isBroken }) => isBroken)) return 3;
-  if (comparisons.some(({ verdict }) => verdict === 'differs')) return 1;
-  return comparisons.some(agrees) ? 0 : 2;
+  if (comparisons.every(({ verdict }) => verdict === 'cannot be played')) return 2;
+  return comparisons.every(({ verdict }) => verdict === 'same') ? 0 : 1;
 }

@@ -20,8 +20,8 @@ Examples:
       compare with the saved outcomes; Java is not required
 
 Exit status:
-  0  no scenario differs
-  1  a scenario differs
+  0  every scenario is the same
+  1  a scenario differs, or a scenario or a check was not compared
   2  invalid input, missing software, or nothing was compared
   3  an internal or plugin error, or a limit was reached
 `;

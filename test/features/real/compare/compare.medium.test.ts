@@ -88,7 +88,7 @@ describe('a saved outcome', () => {
     edit(FILE, (text) => `sometimes: { cluster: led }\n${text}`);
     const { code, stdout } = await compareSaved();
     expect(stdout).toMatch(/ PARTLY SAME .*\n +not confirmed, line 1: cluster: led\n/);
-    expect(code).toBe(0);
+    expect(code).toBe(1);
   });
 
   it('from an earlier release is out of date if a step ran before its `at`', async () => {
@@ -142,11 +142,11 @@ never: { event: zookeeper/delivered }
     expect(code).toBe(2);
   });
 
-  it('`compare` skips an unsupported scenario, but fails if it compares none', async () => {
+  it('`compare` exits with 1 if it leaves out a scenario, and with 2 if it compares none', async () => {
     writeFileSync(join(folder, 'refused.yaml'), REFUSED);
     const both = await quorate(['compare', '--saved'], {}, folder);
     expect(both.stdout).toContain('1 same, 0 differ, 1 not compared');
-    expect(both.code).toBe(0);
+    expect(both.code).toBe(1);
     expect((await quorate(['compare', 'refused.yaml'], {}, folder)).code).toBe(2);
   });
 

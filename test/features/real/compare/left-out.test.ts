@@ -86,7 +86,7 @@ it('the verdict names what was left out, and is not SAME', async () => {
   expect(stdout).toMatch(
     /^ PARTLY SAME {2}part .*\n +left out, line 1: event: zookeeper\/delivered /m,
   );
-  expect(code).toBe(0);
+  expect(code).toBe(1);
 });
 
 it('a saved outcome never counts for a check that its run did not have', async () => {
