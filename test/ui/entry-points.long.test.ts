@@ -13,10 +13,10 @@ import { tempProject } from '../support/temp-project.ts';
 import { embeddedIn } from '../support/web-page.ts';
 import { NO_BROWSER, startBrowser } from './browser.ts';
 
-/** Each scenario passes by default, and fails only through the setting that it is named after. */
+/** Each scenario passes with `--no-config --no-strict`, and fails only through the setting that it is named after. */
 const FAILING: Record<keyof DecidingSettings, { readonly by: string; readonly steps: string }> = {
   // Only a replay shows that the job goes on to reboot the host.
-  strictLevel: {
+  isStrict: {
     by: 'strict',
     steps: 'timeline: [{ host: m1, run: "(sleep 90; reboot) &" }, { wait: 1s }]',
   },
@@ -73,10 +73,14 @@ async function initProject() {
   return { ...project, resultsOf };
 }
 
-type Result = Pick<ScenarioResult, 'file' | 'seed' | 'passed' | 'skipped' | 'traceHash'>;
+type Result = Pick<
+  ScenarioResult,
+  'file' | 'seed' | 'passed' | 'failure' | 'skipped' | 'traceHash'
+>;
 
-function describeRun({ file, seed, passed, skipped, traceHash }: Result): string {
-  const verdict = skipped ? 'SKIP' : passed ? 'PASS' : 'FAIL';
+function describeRun({ file, seed, passed, failure, skipped, traceHash }: Result): string {
+  const failed = failure?.isUnknown ? 'UNKNOWN' : 'FAIL';
+  const verdict = skipped ? 'SKIP' : passed ? 'PASS' : failed;
   return `${file} ${verdict} seed ${seed} ${traceHash.slice(0, 12)}`.trim();
 }
 
@@ -102,7 +106,7 @@ test.skipIf(NO_BROWSER)(
   `\`run\`, shards, \`play\`, \`ui\` and a report agree${NO_BROWSER}`,
   async () => {
     const { root, run, read, resultsOf } = await initProject();
-    const plain = await resultsOf('run --no-config');
+    const plain = await resultsOf('run --no-config --no-strict');
     expect(plain.filter(({ passed }) => !passed).map(describeRun)).toEqual([]);
     const runs = await resultsOf('run --reporter html=report.html');
     const kinds = runs.flatMap(({ file, failure }) => (failure ? [[file, failure.kind]] : []));

@@ -134,6 +134,8 @@ export interface RunRequest {
   readonly seed?: number;
   /** Default: true. False spares the replays and the other runs that the verdict may need. */
   readonly needsVerdict?: boolean | undefined;
+  /** A lesson of a course shows its steps, and is judged by them alone. */
+  readonly isLesson?: boolean | undefined;
   /** Gives a failed step more time, to find out when it would have passed. */
   readonly longerWait?: KeepWaiting | undefined;
 }

@@ -34,7 +34,8 @@ import type {
   Verdict,
 } from '../engine/protocol.ts';
 import { EngineConnection } from './connect.ts';
-import type { Run } from './finished-run.ts';
+import { findLessonByFile } from './course/lessons.ts';
+import { type Run, worstFirst } from './finished-run.ts';
 import { isSameRun, selectionOf } from './reported-runs.ts';
 import { Store } from './store.ts';
 
@@ -121,7 +122,7 @@ export class Workspace {
   runAt({ file, index }: ScenarioLocation, seed?: number): Run | undefined {
     const runs = this.runs.value.filter((run) => run.file === file && run.index === index);
     if (seed !== undefined) return runs.find((run) => run.seed === seed);
-    return runs.find(({ result }) => !result.passed) ?? runs[0];
+    return worstFirst(runs)[0];
   }
 
   /** Runs or replays a scenario to get its chart. Without `seed`, a scenario with no runs yet runs all its seeds. */
@@ -176,7 +177,8 @@ export class Workspace {
     options: Omit<RunRequest, 'scenario'>,
   ): Promise<Run> {
     const info = await this.infoOf({ file, index });
-    const request = { ...options, scenario: info.index };
+    const isLesson = findLessonByFile(this.course.value, file) !== undefined;
+    const request = { ...options, scenario: info.index, isLesson };
 
     let isFinished = false;
     // Progress updates use a separate message port, and can arrive after the result.

@@ -37,13 +37,13 @@ function outcomeOf({ passed, failure, traceHash }: ScenarioResult) {
 }
 
 test.each<[string, boolean[]]>([
-  ['refuted.yaml --strict', [true, true]],
-  ['refuted.yaml --strict -t m2', [false]],
-  ['vacuous.yaml --strict', [false, true]],
-  ['vacuous.yaml --strict --seeds 4..5', [false, true, true, true]],
-  ['vacuous.yaml --strict --seeds 4..5 --shard 2/2', [true, true]],
-  ['job.yaml --strict --max-time 1h', [false]],
-  ['harmless-job.yaml --strict', [true]],
+  ['refuted.yaml', [true, true]],
+  ['refuted.yaml -t m2', [false]],
+  ['vacuous.yaml', [false, true]],
+  ['vacuous.yaml --seeds 4..5', [false, true, true, true]],
+  ['vacuous.yaml --seeds 4..5 --shard 2/2', [true, true]],
+  ['job.yaml --max-time 1h', [false]],
+  ['harmless-job.yaml', [true]],
   ['cut.yaml:3', [true]],
   ['never.yaml --seeds 1..2', [false, true]],
 ])('a rerun in the report of `run %s` has its verdicts', async (line, verdicts) => {
@@ -77,4 +77,11 @@ eventually: { cluster: led }
   expect(loaded.scenarios[0]!.uptime).toBeDefined();
   const { model } = await modelForLab({ files: { ...set, loaded }, model: loaded.scenarios[0]! });
   expect(model.uptime).toBeUndefined();
+});
+
+test('a lesson is judged by its steps alone', async () => {
+  const engine = openEngine();
+  await engine.open(FILES, {}, ['job.yaml']);
+  expect((await engine.run({ scenario: 0 })).result.passed).toBe(false);
+  expect((await engine.run({ scenario: 0, isLesson: true })).result.passed).toBe(true);
 });

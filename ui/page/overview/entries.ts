@@ -5,7 +5,7 @@ import { knownBugsOfPass } from '../../../core/result/caveats.ts';
 import type { Course, ScenarioLocation } from '../../../report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { displayName, findLessonByFile } from '../course/lessons.ts';
-import type { Run } from '../finished-run.ts';
+import { hasFailed, isUnknown, type Run, worstFirst } from '../finished-run.ts';
 import { t } from '../language/language.ts';
 
 export interface OverviewEntry extends ScenarioLocation {
@@ -48,10 +48,7 @@ export function buildOverviewEntries(
     const { name, line } = result;
     const existing = entries.get(keyOf(run));
     const entry = existing ?? { file, index, name, line, kind: 'scenario', runs: [] };
-    const failedFirst = [...entry.runs, run].toSorted(
-      (a, b) => Number(a.result.passed) - Number(b.result.passed),
-    );
-    entries.set(keyOf(run), { ...entry, runs: failedFirst });
+    entries.set(keyOf(run), { ...entry, runs: worstFirst([...entry.runs, run]) });
   }
 
   return [...entries.values()].toSorted((a, b) => byName.compare(a.file, b.file));
@@ -62,17 +59,17 @@ function kindOf({ isCluster, exercise }: ScenarioInfo): OverviewEntry['kind'] {
   return exercise ? 'exercise' : 'scenario';
 }
 
-/** Filters the entries, and groups them in the order failed, not yet run, passed. */
+/** Filters the entries, and groups them in the order failed, not proved, not yet run, passed. */
 export function groupEntries(entries: readonly OverviewEntry[], filter: string): EntryGroup[] {
   const words = filter.toLowerCase().split(/\s+/);
   const matching = entries.filter((entry) => {
     const text = `${entry.file} ${entry.name}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
-  const failed = matching.filter(({ runs }) => runs.some(({ result }) => !result.passed));
+  const failed = matching.filter(({ runs }) => runs.some(hasFailed));
   const skipped = matching.filter(isSkipped);
   const passed = matching.filter(
-    (entry) => entry.runs.length > 0 && !failed.includes(entry) && !skipped.includes(entry),
+    (entry) => entry.runs[0]?.result.passed && !skipped.includes(entry),
   );
 
   const notRun = matching.filter(({ runs }) => runs.length === 0);
@@ -80,6 +77,7 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
     notRun.filter((entry) => entry.kind === kind);
   const groups: EntryGroup[] = [
     { title: t('Failed'), entries: failed, isExpanded: true },
+    { title: t('Not proved'), entries: matching.filter(isUnproved), isExpanded: true },
     { title: t('Clusters to try interactively'), entries: notRunOfKind('cluster') },
     { title: t('Exercises'), entries: notRunOfKind('exercise') },
     ...byFolder(notRunOfKind('scenario')),
@@ -92,6 +90,10 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
     { title: t('Passed'), entries: passed.filter((entry) => !metKnownBug(entry)) },
   ];
   return groups.filter(({ entries }) => entries.length > 0);
+}
+
+function isUnproved({ runs: [worst] }: OverviewEntry): boolean {
+  return worst !== undefined && isUnknown(worst);
 }
 
 function isSkipped({ runs }: OverviewEntry): boolean {
@@ -116,10 +118,19 @@ function byFolder(entries: readonly OverviewEntry[]): EntryGroup[] {
 /** `2 of 40 failed`, `all 40 passed`, `40 scenarios`. */
 export function summarizeEntries(entries: readonly OverviewEntry[]): string {
   const finished = entries.filter(({ runs }) => runs.length > 0);
-  const failed = finished.filter(({ runs }) => runs.some(({ result }) => !result.passed));
+  const failed = finished.filter(({ runs }) => runs.some(hasFailed));
   const total = finished.length || entries.filter(({ kind }) => kind !== 'cluster').length;
   if (finished.length === 0)
     return t(total === 1 ? '1 scenario' : '{all} scenarios', { all: total });
+
+  const unknown = finished.filter(isUnproved).length;
+  if (unknown > 0) {
+    if (total === 1) return t('The scenario was not proved');
+    const counts = { failed: failed.length, unknown, all: total };
+    return failed.length > 0
+      ? t('{failed} of {all} scenarios failed, {unknown} not proved', counts)
+      : t('{unknown} of {all} scenarios not proved', counts);
+  }
 
   const skipped = finished.filter(isSkipped).length;
   if (skipped > 0 && failed.length === 0) {

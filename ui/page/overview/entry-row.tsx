@@ -6,6 +6,7 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import { isRealRun } from '../../../report/outcome.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { toFragment } from '../address.ts';
+import { hasFailed, isUnknown, type Run } from '../finished-run.ts';
 import { loadWork } from '../lab/saved-work.ts';
 import { type PageText, t, translateField } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
@@ -26,7 +27,6 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
   const [run] = runs;
   const screen = kind === 'scenario' || run ? 'run' : 'lab';
   const seed = run && runs.length > 1 ? { seed: run.seed } : {};
-  const failed = runs.filter(({ result }) => !result.passed).length;
   const href = toFragment({ screen, file, index, ...seed });
   const pending =
     screen === 'run' ? (
@@ -36,7 +36,6 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
     ) : (
       <i>{t(progressOf(entry))}</i>
     );
-  const seedsText = failed > 0 ? '{failed} of {all} seeds failed' : '{all} seeds passed';
 
   return (
     <li class="entry">
@@ -48,7 +47,7 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
         title={t(run && isRealRun(run.result) ? 'Elapsed time' : 'Simulated time')}
       >
         {runs.length > 1 && run?.result.skipped === undefined
-          ? t(seedsText, { failed, all: runs.length })
+          ? describeSeeds(runs)
           : run && humanDuration(run.result.virtualTimeMs)}
       </span>
       {run && <ReleaseRemarks result={run.result} />}
@@ -64,6 +63,15 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
   );
 }
 
+function describeSeeds(runs: readonly Run[]): string {
+  const all = runs.length;
+  const failed = runs.filter(hasFailed).length;
+  const unknown = runs.filter(isUnknown).length;
+  if (failed > 0) return t('{failed} of {all} seeds failed', { failed, all });
+  if (unknown > 0) return t('{unknown} of {all} seeds not proved', { unknown, all });
+  return t('{all} seeds passed', { all });
+}
+
 function FailureLines({ result }: { result: ScenarioResult }) {
   const { failure } = result;
   if (!failure) return null;
@@ -71,6 +79,9 @@ function FailureLines({ result }: { result: ScenarioResult }) {
   return (
     <>
       <Paragraph class="reason" text={summarizeFailure(failure)} />
+      {failure.isUnknown && failure.hint && (
+        <Paragraph class="reason" text={translateField(failure, 'hint')} />
+      )}
       {failureDetails(failure, result).map((line) => (
         <p key={line} class="reason one-line" title={line}>
           {line}

@@ -60,7 +60,7 @@ function Row({ table, row, runs }: { table: MatrixTable; row: MatrixRow; runs: r
           href={toFragment({ screen: 'run', file, index, seed })}
           class={result.passed ? '' : 'failed'}
         >
-          {t(result.passed ? 'Passed' : 'Failed')}
+          {t(result.passed ? 'Passed' : result.failure?.isUnknown ? 'Not proved' : 'Failed')}
         </a>
       </td>
       {columnsOf(table).map(([title, textOf]) => (

@@ -66,7 +66,7 @@ export function FailurePanel({
     );
 
   return (
-    <section class="failure" aria-labelledby="failure">
+    <section class={failure.isUnknown ? 'failure unknown' : 'failure'} aria-labelledby="failure">
       <h2 id="failure">
         <InlineMarkup text={names.inText(translateField(failure, 'message'))} />
       </h2>

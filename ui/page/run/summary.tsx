@@ -3,7 +3,7 @@
 import { programsOf } from '../../../core/result/caveats.ts';
 import { IDLE } from '../../../core/result/note.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
-import { readNotes } from '../../../core/result/stored-notes.ts';
+import { decidingWaivedNotes, readNotes } from '../../../core/result/stored-notes.ts';
 import { describeCapped } from '../../../report/failure/capped.ts';
 import { describeDecisiveSync } from '../../../report/summary/decisive-syncs.ts';
 import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
@@ -32,13 +32,15 @@ export function Summary({ result }: { result: ScenarioResult }) {
       )}
       <SettingNotes result={result} />
       <Caveats caveats={result.caveats ?? []} />
-      {readNotes(result).map(
+      {[...decidingWaivedNotes(result), ...readNotes(result)].map(
         (note) =>
           note.code !== IDLE &&
           note.at && (
             <p key={`${note.code} ${note.at.line}:${note.at.column}`}>
-              <strong>{t('Note:')}</strong> <code>{note.subject}</code>:{' '}
-              <InlineMarkup text={`${translate(note.message)}. ${translate(note.hint ?? '')}`} />{' '}
+              <strong>{t(note.waiver ? 'Waived:' : 'Note:')}</strong> <code>{note.subject}</code>:{' '}
+              <InlineMarkup
+                text={`${translate(note.message)}. ${note.waiver?.because ?? translate(note.hint ?? '')}`}
+              />{' '}
               <code>{note.code}</code> <SourceLink place={note.at} />
             </p>
           ),

@@ -38,7 +38,7 @@ function project(): string {
 
 test('the link opens a page with the files of the cluster, and receives changes', async () => {
   const folder = project();
-  writeFileSync(join(folder, 'quorate.config.yaml'), 'strictLevel: 1\n');
+  writeFileSync(join(folder, 'quorate.config.yaml'), 'seed: 1\n');
   const { child, ended } = start(['ui', 'a.yaml'], {}, folder);
   let printed = '';
   while (!printed.includes('Ctrl-C')) printed += (await once(child.stdout!, 'data'))[0];
@@ -79,12 +79,12 @@ test('the link opens a page with the files of the cluster, and receives changes'
   };
   const news = await updateAfter('zoo.cfg', 'dataDir=/data\nclientPort=2182\n');
   expect(news.files['zoo.cfg']).toContain('2182');
-  expect((await updateAfter('quorate.config.yaml', 'strictLevel: 3\n')).settings.strictLevel).toBe(
-    3,
+  expect((await updateAfter('quorate.config.yaml', 'strict: false\n')).settings.isStrict).toBe(
+    false,
   );
-  const broken = await updateAfter('quorate.config.yaml', 'strictLevel: 9\n');
-  expect(broken.problems[0]).toContain('`strictLevel`');
-  expect(broken.settings.strictLevel).toBe(3);
+  const broken = await updateAfter('quorate.config.yaml', 'seed: many\n');
+  expect(broken.problems[0]).toContain('`seed`');
+  expect(broken.settings.isStrict).toBe(false);
 
   await stream.cancel();
   child.kill('SIGINT');

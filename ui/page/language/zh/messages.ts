@@ -1086,6 +1086,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'uses-real-disk-and-clock': '不受影响，因为它使用的是你的机器的磁盘和时钟',
   'inject-on-simulated-host': '请在不运行真实进程的主机上注入该故障。',
   'real-processes-not-replayable': '带有真实进程的运行无法重放；请加上 `for`，证明该检查一直成立',
+  'write-for-serving': '请把 `cluster: serving` 换成会写入的命令或工作负载。',
+  'await-verdict': '请等到时间线给出结论后再停止运行。',
   'stopped-undecided': '运行在这个检查得出结论之前就被停止了：{1}',
   'stopped-because-failover': '{1} 因故障转移而停止了 {2}',
   'stores-procedures-after': '另一个 Master 接管后，{1} 仍在保存过程',
