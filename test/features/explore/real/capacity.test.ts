@@ -43,11 +43,8 @@ test.for(['etcd', 'redis', 'mongodb', 'postgres'])(
 );
 
 test.each([
-  [{}, undefined, 1],
-  [{ jobs: 4 }, 4, 1],
-  [{ sideBySide: true }, 4, 8],
-  [{}, 5, 8],
-  [{ jobs: 1 }, 5, 1],
-])('with %j at level %s, up to %i real storms overlap', (flags, level, jobs) => {
-  expect(realJobs(flags, level)).toBe(jobs);
+  [{}, 8],
+  [{ jobs: 1 }, 1],
+])('with %j, up to %i real storms overlap', (flags, jobs) => {
+  expect(realJobs(flags)).toBe(jobs);
 });

@@ -46,20 +46,16 @@ test.each([
 });
 
 test.each([
-  ['linearizability', 5, true],
-  ['linearizability', 4, false],
-  ['expect', 5, false],
-] as const)(
-  'if more keys fail by %s, a search at level %i is unknown: %s',
-  async (by, level, isUnknown) => {
-    const runner = runnerInThisThread();
-    vi.spyOn(runner, 'run').mockImplementation(async ({ workloads }) =>
-      observation(workloads.length === 1, by),
-    );
-    const { loaded } = await runner.read([['a.yaml', SCENARIO]]);
-    const scenario = loaded.find((one) => 'cluster' in one)!;
+  ['linearizability', true],
+  ['expect', false],
+] as const)('if more keys fail by %s, the search is unknown: %s', async (by, isUnknown) => {
+  const runner = runnerInThisThread();
+  vi.spyOn(runner, 'run').mockImplementation(async ({ workloads }) =>
+    observation(workloads.length === 1, by),
+  );
+  const { loaded } = await runner.read([['a.yaml', SCENARIO]]);
+  const scenario = loaded.find((one) => 'cluster' in one)!;
 
-    const subject = await prepareScenarioUnderTest(scenario, 0, runner, false);
-    expect(untestedShards([subject], level) !== undefined).toBe(isUnknown);
-  },
-);
+  const subject = await prepareScenarioUnderTest(scenario, 0, runner, false);
+  expect(untestedShards([subject]) !== undefined).toBe(isUnknown);
+});

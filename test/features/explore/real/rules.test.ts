@@ -59,7 +59,12 @@ test.each([
   ['a loss on one server', 1, 'slow-machine', lossOn('s2')],
   ['a loss on one server', 0.5, undefined, lossOn('s2')],
   ['an undecided history', 0.5, 'no-verdict', { failure: { exit: 3 } }],
-  ['an unread server', 0.5, 'no-verdict', { vacuous: [{ code: 'check/unread-server' }] }],
+  [
+    'an unread server',
+    0.5,
+    'no-verdict',
+    { vacuous: [{ code: 'check/unread-server', effect: 'doubts' }] },
+  ],
 ])('%s at a load of %d has the doubt %s', (_, load, kind, fields) => {
   const result = { vacuous: [], virtualTimeMs: 60_000, ...fields } as unknown as ScenarioResult;
   expect(doubtAbout(result, load)?.kind).toBe(kind);
