@@ -85,7 +85,9 @@ export function formatRunFacts(scenario: ScenarioReport): string[] {
 }
 
 /** Says how far the user has lowered the bar for these runs: `1 waived`, or `not strict`. */
-export function formatLeniency(runs: readonly ScenarioReport[]): string[] {
+export function formatLeniency(
+  runs: readonly Pick<ScenarioReport, 'vacuous' | 'waived' | 'isStrict'>[],
+): string[] {
   const count = uniqueBy(runs.flatMap(decidingWaivedNotes), noteKey).length;
   if (runs.some(({ isStrict }) => isStrict === false)) return ['not strict'];
   return count > 0 ? [`${count} waived`] : [];

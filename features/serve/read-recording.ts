@@ -26,7 +26,9 @@ import { parseTagged } from './tagged-json.ts';
 import { type UpgradedHeader, upgradeHeader, upgradeValue } from './upgrade-recording.ts';
 
 /** A recording that is ready to replay. Its last input is always a `stop`, which ends the run. */
-export interface ServedRecording extends Pick<RecordingHeader, 'scenario' | 'seed'>, ExternalPeers {
+export interface ServedRecording
+  extends Pick<RecordingHeader, 'scenario' | 'seed' | 'isStrict'>,
+    ExternalPeers {
   /** How many of the inputs are steps. */
   readonly stepCount: number;
   /** Whether this build made the recording. If not, the replayed trace may differ. */
@@ -45,7 +47,7 @@ const STEP_GRACE_MICROS = 120_000_000;
 /** @throws QuorateError serve/no-recording, serve/plugin-moved */
 export function readRecording(path: string): ServedRecording {
   const [header, ...lines] = readLines(path);
-  const { build, scenario, seed, neighbours, clientHosts, skipsInvariants } = parseHeader(
+  const { build, scenario, seed, isStrict, neighbours, clientHosts, skipsInvariants } = parseHeader(
     header,
     path,
   );
@@ -60,14 +62,25 @@ export function readRecording(path: string): ServedRecording {
   }
 
   const isOwnBuild = build === buildFingerprint();
-  const inputs = withStop(recorded, end?.ended, isOwnBuild).map(({ time, lane, input }, sequence) =>
-    inputToMessage({ to: lane, body: input }, time, inputSourceId(scenario, neighbours), sequence),
-  );
+  const source = inputSourceId(scenario, neighbours);
+  const inputs = inputsForReplay(recorded, source, end?.ended, isOwnBuild);
   const stepCount = recorded.filter(
     ({ input }) => Array.isArray(input) && input[0] === 'step',
   ).length;
   const peers = { inputs, neighbours, clientHosts, skipsInvariants };
-  return { scenario, seed, ...peers, stepCount, isOwnBuild, traceHash: end?.traceHash };
+  return { scenario, seed, isStrict, ...peers, stepCount, isOwnBuild, traceHash: end?.traceHash };
+}
+
+/** The messages that repeat a run, and stop it after `endedUs`. */
+export function inputsForReplay(
+  recorded: readonly RecordedInput[],
+  source: number,
+  endedUs: number | undefined,
+  isOwnBuild = true,
+): ExternalPeers['inputs'] {
+  return withStop(recorded, endedUs, isOwnBuild).map(({ time, lane, input }, sequence) =>
+    inputToMessage({ to: lane, body: input }, time, source, sequence),
+  );
 }
 
 /** Returns the source id for input messages: one above the highest lane, counting the lanes of external programs. */

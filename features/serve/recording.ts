@@ -43,6 +43,8 @@ export interface RecordingHeader {
   /** The build that made the recording. Only this build is guaranteed to replay the same trace. */
   readonly build?: string;
   readonly seed: number;
+  /** Whether the run was judged strictly. Its replay is judged in the same way. */
+  readonly isStrict?: boolean | undefined;
   readonly neighbours: readonly NeighbourPlan[];
   readonly clientHosts?: readonly string[] | undefined;
   /**
@@ -85,8 +87,8 @@ export class Recorder {
   }
 
   /** Writes synchronously: the recording must contain the input even if a program then hangs. */
-  append(arrivals: readonly ExternalInput[], time: number): void {
-    this.write(arrivals.map(({ to, body }) => ({ time, lane: to, input: body })));
+  append(inputs: readonly RecordedInput[]): void {
+    this.write(inputs);
   }
 
   /**

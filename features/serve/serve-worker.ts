@@ -12,11 +12,13 @@ import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
 import type {
+  ExternalPeers,
   LiveConnection,
   ServedRunApi,
   WebPort,
 } from '../../core/runner/modes/served-controller.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
+import { preparedForVerdict } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { buildFingerprint, packageVersion } from '../../core/scenario/version.ts';
 import { CLIENT_STAND_IN, standInName } from '../../core/simulator/host/outside/stand-ins.ts';
@@ -27,11 +29,12 @@ import { runScenario } from '../run/run.ts';
 import { type Endpoints, type HostEndpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
 import { Gateway } from './gateway.ts';
 import type { PortPlan } from './ports.ts';
-import { inputSourceId } from './read-recording.ts';
+import { inputSourceId, inputsForReplay } from './read-recording.ts';
 import { RealTimeClock } from './real-time.ts';
 import {
   outsideInput,
   RECORDING_FORMAT,
+  type RecordedInput,
   Recorder,
   type RecordingEnd,
   type RecordingHeader,
@@ -42,6 +45,8 @@ export interface ServeTask extends PortPlan {
   /** The cluster and its timeline, which is paced by the wall clock. With an empty timeline, the run awaits steps. */
   readonly scenario: ScenarioModel;
   readonly seed: number;
+  /** Undefined without a timeline, since nothing is claimed then. */
+  readonly isStrict?: boolean | undefined;
   readonly executor: 'threads' | 'inline';
   /** A file that records all inputs as they arrive. */
   readonly recording: string | undefined;
@@ -64,7 +69,8 @@ export type ServeMessage =
   /** Sent before `ready`, and again whenever more web ports open. */
   | { readonly kind: 'web'; readonly endpoints: readonly WebEndpoint[] }
   | { readonly kind: 'ready'; readonly endpoints: Endpoints }
-  | { readonly kind: 'timeline-passed' }
+  /** In a strict run, `peers` repeat the run up to this moment. */
+  | { readonly kind: 'timeline-over'; readonly peers: ExternalPeers | undefined }
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown };
 
 /** A message from the main thread. The response to a call has the same `id`. */
@@ -104,12 +110,14 @@ class ServedWorker {
   private readonly queued: MainMessage[] = [];
   /** Callbacks deferred until no simulated code is running, since Node's APIs are blocked in such code. */
   private readonly deferred: (() => void)[] = [];
+  /** The inputs of a strict run, until its timeline is over. */
+  private inputs: RecordedInput[] | undefined;
   private api: ServedRunApi | undefined;
   /** The error that prevented the local ports from opening, if any. */
   private listenError: unknown;
 
   constructor(private readonly task: ServeTask) {
-    const { scenario, seed, recording, neighbours = [], clientHosts, tls } = task;
+    const { scenario, seed, isStrict, recording, neighbours = [], clientHosts, tls } = task;
     this.clientLane = scenario.cluster.hosts.length + 1;
     this.neighbours = neighbours.map(({ name, routes }) => ({
       name,
@@ -128,6 +136,7 @@ class ServedWorker {
     const header: RecordingHeader = {
       ...origin,
       seed,
+      isStrict,
       neighbours: this.neighbours,
       clientHosts,
       listsDisabledInvariants: true,
@@ -135,7 +144,12 @@ class ServedWorker {
     };
 
     this.recorder = recording === undefined ? undefined : new Recorder(recording, header);
-    this.clock.onInputs = (arrivals, at) => this.recorder?.append(arrivals, at);
+    this.inputs = isStrict ? [] : undefined;
+    this.clock.onInputs = (arrivals, time) => {
+      const inputs = arrivals.map(({ to, body }) => ({ time, lane: to, input: body }));
+      this.recorder?.append(inputs);
+      this.inputs?.push(...inputs);
+    };
     this.clock.onPause = () => {
       this.gateway.flush();
       for (const callback of this.deferred.splice(0)) callback();
@@ -143,12 +157,20 @@ class ServedWorker {
   }
 
   async run(): Promise<ScenarioResult> {
-    const { scenario, seed, executor, progressMemory, port, clientHosts } = this.task;
+    const {
+      scenario,
+      seed,
+      isStrict = false,
+      executor,
+      progressMemory,
+      port,
+      clientHosts,
+    } = this.task;
     port.on('message', (message: MainMessage) => this.onMessage(message));
 
     let end: RecordingEnd | undefined;
     try {
-      const { result } = await runScenario(scenario, {
+      const { result } = await runScenario(preparedForVerdict(scenario, isStrict), {
         seed,
         executor,
         progressMemory,
@@ -184,12 +206,21 @@ class ServedWorker {
         this.clock.begin(at);
         this.openListeners().catch(this.fail);
       },
-      onTimelinePassed: () => this.post({ kind: 'timeline-passed' }),
+      onTimelineOver: (atUs) => this.onTimelineOver(atUs),
       onAnswer: (stepNumber, answer, effectiveAtUs) => {
         this.clock.stampAfter(effectiveAtUs);
         this.answer(this.stepRequestIds[stepNumber - 1]!, answer);
       },
     };
+  }
+
+  private onTimelineOver(atUs: number): void {
+    const { neighbours } = this;
+    const { scenario, clientHosts } = this.task;
+    const recorded = this.inputs?.filter(({ time }) => time <= atUs);
+    const inputs = recorded && inputsForReplay(recorded, inputSourceId(scenario, neighbours), atUs);
+    this.inputs = undefined;
+    this.post({ kind: 'timeline-over', peers: inputs && { inputs, neighbours, clientHosts } });
   }
 
   /**

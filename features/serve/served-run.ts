@@ -6,14 +6,16 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { abortedResult, threadDiedError } from '../../core/runner/aborted-run.ts';
-import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
-import { settleNotes } from '../../core/runner/verdict/verdict.ts';
+import type { ExternalPeers, StepAnswer } from '../../core/runner/modes/served-controller.ts';
+import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
+import { conclude } from '../../core/runner/verdict/verdict.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';
 import type { Endpoints, WebEndpoint } from './endpoints.ts';
 import type { MainMessage, Queries, ServeCall, ServeMessage, ServeTask } from './serve-worker.ts';
 import { ServingThread } from './serving-thread.ts';
 import { removeGeneratedFiles, type ServedTls } from './tls/served-tls.ts';
+import { judgeServed, judgeTimeline } from './verdict.ts';
 
 export interface ServeRequest extends Omit<ServeTask, 'port' | 'progressMemory'> {
   /** Called after every step: of the start stage, of the timeline, or sent by a user. */
@@ -32,8 +34,8 @@ export class ServedRun {
   readonly ready: Promise<Endpoints>;
   /** The result. Resolves when the run ends by itself, through {@link stop} or with a failure. */
   readonly ended: Promise<ScenarioResult>;
-  /** Resolves when the timeline has ended and all its checks have held. Never resolves otherwise. */
-  readonly timelinePassed: Promise<void>;
+  /** Resolves when the timeline has passed, in a strict run with its result. Never resolves otherwise. */
+  readonly timelinePassed: Promise<ScenarioReport | undefined>;
   /** The forwarded web ports. Grows when a command starts a daemon on a host that was not configured for it. */
   readonly web: WebEndpoint[] = [];
   /** The certificate files that TLS clients need. */
@@ -42,10 +44,14 @@ export class ServedRun {
   private readonly closed: Promise<void>;
   private readonly pendingCalls = new Map<number, PendingCall>();
   private readonly steps: StepResult[] = [];
+  /** Aborted when the run has ended. */
+  private readonly running = new AbortController();
+  /** Why the timeline did not pass, if only its notes showed that. */
+  private timelineFailure: ScenarioResult['failure'];
   private nextId = 0;
   private endError: QuorateError | undefined;
   private resolveReady!: (endpoints: Endpoints) => void;
-  private resolveTimeline!: () => void;
+  private resolveTimeline!: (result: ScenarioReport | undefined) => void;
   private rejectReady!: (error: Error) => void;
 
   constructor(
@@ -105,7 +111,7 @@ export class ServedRun {
     let error: QuorateError;
     try {
       const end = await this.thread.run(task, watchdog.abort.signal);
-      if ('result' in end) return this.end(await settleNotes(end.result, scenario));
+      if ('result' in end) return this.end(await this.judge(end.result));
       error = fromPlainError(end.error);
     } catch (reason) {
       error = watchdog.error ?? threadDiedError(scenario, watchdog.board, reason);
@@ -121,6 +127,20 @@ export class ServedRun {
     return this.end(abortedResult(broken), error);
   }
 
+  private async judge(result: ScenarioResult): Promise<ScenarioReport> {
+    const judged = await judgeServed(result, this.request);
+    return conclude(judged, { failure: judged.failure ?? this.timelineFailure });
+  }
+
+  private async onTimelineOver(peers: ExternalPeers | undefined): Promise<void> {
+    const { signal } = this.running;
+    const result = peers && (await judgeTimeline(this.request, peers, signal));
+    if (signal.aborted) return;
+    if (!result?.failure) return this.resolveTimeline(result);
+    this.timelineFailure = result.failure;
+    await this.stop();
+  }
+
   private end(result: ScenarioResult, error?: QuorateError): ScenarioResult {
     this.endError = error ?? new QuorateError('serve/ended', { why: endReason(result) });
     this.rejectReady(this.endError);
@@ -130,6 +150,7 @@ export class ServedRun {
   }
 
   private async close(): Promise<void> {
+    this.running.abort();
     this.port.close();
     if (this.request.tls) removeGeneratedFiles(this.request.tls);
     await Promise.all([this.thread.close(), this.closed]);
@@ -137,7 +158,7 @@ export class ServedRun {
 
   private onMessage(message: ServeMessage): void {
     if (message.kind === 'ready') return this.resolveReady(message.endpoints);
-    if (message.kind === 'timeline-passed') return this.resolveTimeline();
+    if (message.kind === 'timeline-over') return void this.onTimelineOver(message.peers);
     if (message.kind === 'web') {
       this.web.push(...message.endpoints);
       return this.request.onWeb?.();

@@ -23,7 +23,7 @@ import { ServedCluster } from './served-cluster.ts';
 import { INLINE_NAME, readSource, type ScenarioSource } from './source.ts';
 
 export interface ServeOptions extends ForwardingOptions, SharedOptions, UserStores {
-  /** A scenario to run against this cluster, at wall-clock speed. */
+  /** A scenario to run against this cluster, at wall-clock speed. It is judged strictly. */
   readonly timeline?: ScenarioSource;
   /** The initial state of the cluster. Default: `running`. */
   readonly start?: string;
@@ -99,6 +99,7 @@ export async function serve(
   const served = new ServedRun({
     scenario: withoutInvariants(scenario, disabledInvariants),
     seed: loaded.seed,
+    isStrict: timeline && true,
     executor: options.executor ?? 'inline',
     ...ports,
     recording: record === undefined ? undefined : resolve(folder, record),

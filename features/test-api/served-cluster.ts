@@ -228,7 +228,7 @@ export class ServedCluster implements AsyncDisposable {
     return lines.map((line) => JSON.parse(line));
   }
 
-  /** Resolves when the timeline has ended and all its checks have held. @throws UnexpectedResult if it has failed */
+  /** Resolves when the timeline has passed. @throws UnexpectedResult if its verdict is FAIL or UNKNOWN */
   async timelineEnded(): Promise<void> {
     const { served } = this.#options;
     await Promise.race([served.timelinePassed, served.ended.then(() => this.close())]);

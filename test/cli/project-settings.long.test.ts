@@ -17,12 +17,12 @@ test('`run` repeats the trace of a session that `shell` has saved', async () => 
   expect((await run('run s.yaml')).stdout).toMatch(new RegExp(`PASS .* trace ${hash}`));
 });
 
-test('`serve` runs the configured release', async () => {
+test('`serve` runs the configured release, and says if it is not strict', async () => {
   const { root } = tempProject({
-    'quorate.config.yaml': CONFIG,
+    'quorate.config.yaml': `${CONFIG}strict: false\n`,
     's.yaml': `cluster: quorate/zookeeper\ntimeline: [{ host: m1, run: ${ASK_ADMIN}, exit: 7 }]\n`,
   });
   const started = start(['serve', 's.yaml', '--timeline', 's.yaml', '--json'], {}, root);
   onTestFinished(() => void started.child.kill());
-  expect(await waitForStdout(started, /"passed":\w+/)).toContain('"passed":true');
+  expect(await waitForStdout(started, /"passed":.*\n/)).toContain('"passed":true,"isStrict":false');
 });

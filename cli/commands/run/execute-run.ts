@@ -78,6 +78,7 @@ export async function executeRun(
     isStrict: settings.isStrict,
     isSweep,
     isPartial: cut !== undefined,
+    isInTest: recording !== undefined,
     isExplained: isExplainedSeed(seed, sweep),
     listsWatches: settings.verbose,
     replay: isReplayable ? (replay) => pool.replay({ ...request, scenario }, replay) : undefined,

@@ -29,7 +29,8 @@ export async function replayCommand(
     throw new QuorateError('command-line/together', parameters);
   }
 
-  const { scenario, seed, stepCount, isOwnBuild, traceHash, ...peers } = readRecording(file);
+  const { scenario, seed, isStrict, stepCount, isOwnBuild, traceHash, ...peers } =
+    readRecording(file);
   const run: PlannedRun = {
     scenario,
     seed,
@@ -48,7 +49,7 @@ export async function replayCommand(
   const info = { mode: 'run' as const, version, seed, executor, scenarios: [scenarioRef(run)] };
   const progress = openProgress();
   const results = await executeRuns([run], info, {
-    settings,
+    settings: { ...settings, isStrict: settings.isStrict && isStrict === true },
     reporter,
     progress,
     pool,

@@ -32,6 +32,7 @@ import {
   formatServedStep,
   formatServeInfo,
   formatServeResult,
+  formatTimelinePassed,
   formatVerdictJson,
   formatWebRow,
   type TextFormat,
@@ -54,13 +55,16 @@ interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserSto
   readonly executor: 'threads' | 'inline';
 }
 
+/** The verdict of a timeline whose notes do not count. */
+const NOT_STRICT = { passed: true, isStrict: false, vacuous: [] };
+
 /** Returns the exit code. @throws QuorateError for invalid flags, files or ports */
 export async function serveCommand(file: string, flags: ServeFlags): Promise<number> {
   const thread = new ServingThread();
   try {
     const { timeline, start, seed, param: params = {}, record } = flags;
     const timelineFile = timeline === undefined ? undefined : { name: timeline };
-    const { software } = (await loadProjectSettings(flags.config ?? true)).settings;
+    const { software, isStrict } = (await loadProjectSettings(flags.config ?? true)).settings;
     const options = { timeline: timelineFile, start, seed, params, software, cwd: process.cwd() };
     const loaded = await loadServedScenario({ name: file }, options);
     if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
@@ -74,7 +78,7 @@ export async function serveCommand(file: string, flags: ServeFlags): Promise<num
       neighbours: flags.neighbour,
     };
     const ports = planPorts(loaded.scenario.cluster, loaded.registry, wanted);
-    return await new Service(loaded, flags, ports, thread).serve();
+    return await new Service(loaded, flags, isStrict, ports, thread).serve();
   } finally {
     await thread.close();
   }
@@ -98,6 +102,7 @@ class Service {
   constructor(
     private readonly loaded: ServedScenario,
     private readonly flags: ServeFlags,
+    isStrict: boolean,
     ports: PortPlan,
     thread: ServingThread,
   ) {
@@ -112,6 +117,7 @@ class Service {
     const request = {
       scenario: withoutInvariants(loaded.scenario, this.disabledInvariants),
       seed: loaded.seed,
+      isStrict: flags.timeline === undefined ? undefined : isStrict,
       executor: flags.executor,
       ...ports,
       recording: flags.record,
@@ -121,7 +127,7 @@ class Service {
       },
     };
     this.served = new ServedRun(request, thread);
-    void this.served.timelinePassed.then(() => this.onTimelinePassed());
+    void this.served.timelinePassed.then((result) => this.onTimelinePassed(result));
     new SignalHandler(() => void this.served.stop());
   }
 
@@ -202,16 +208,14 @@ class Service {
     );
   }
 
-  private onTimelinePassed(): void {
+  private onTimelinePassed(result: ScenarioResult | undefined): void {
     const { page, flags } = this;
     if (flags.timeline === undefined) return;
     this.isVerdictPrinted = true;
     this.printed = this.printed.then(() => {
-      if (flags.json) process.stdout.write(formatVerdictJson({ passed: true }));
-      else
-        page.print([
-          page.style.dim('The timeline has ended and passed; the cluster keeps running.'),
-        ]);
+      const passed = result ? this.mask.inData(result) : NOT_STRICT;
+      if (flags.json) process.stdout.write(formatVerdictJson(passed));
+      else page.print([page.style.dim(formatTimelinePassed(passed))]);
     });
   }
 

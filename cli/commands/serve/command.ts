@@ -29,7 +29,7 @@ cluster runs until Ctrl-C or SIGTERM, even after the timeline ends.
 
 Exit status:
   0  stopped without a failure
-  1  a check or an invariant failed, or a check was still undecided
+  1  a check or an invariant failed (FAIL), or a claim was not proved (UNKNOWN)
   2  invalid input, or a port is in use
   3  an internal or plugin error, or a limit was reached
   130, 143  a second Ctrl-C or SIGTERM

@@ -16,7 +16,8 @@ import { addressesByHostPort } from '../../../features/serve/forwarding.ts';
 import type { DisabledInvariant } from '../../../features/serve/neighbour-invariants.ts';
 import type { ServedTls } from '../../../features/serve/tls/served-tls.ts';
 import { drawFailure, prepareReportWidths } from '../../../report/failure/failure.ts';
-import { formatRunFacts } from '../../../report/outcome.ts';
+import { formatLeniency, formatRunFacts } from '../../../report/outcome.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
 import { fitLines } from '../../../report/text/fit.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { formatTable, prepareWidths } from '../../../report/text/width.ts';
@@ -59,11 +60,24 @@ export function formatReadyJson(info: ServeInfo): string {
   return `${JSON.stringify(line)}\n`;
 }
 
-export function formatVerdictJson({
-  passed,
-  failure,
-}: Pick<ScenarioResult, 'passed'> & Partial<ScenarioResult>): string {
-  return `${JSON.stringify({ ended: true, passed, failure: failure?.message })}\n`;
+type TimelineVerdict = Pick<ScenarioReport, 'passed' | 'vacuous' | 'waived' | 'isStrict'> &
+  Partial<Pick<ScenarioReport, 'failure'>>;
+
+export function formatVerdictJson({ passed, failure, waived, isStrict }: TimelineVerdict): string {
+  const line = {
+    ended: true,
+    passed,
+    failure: failure?.message,
+    ...(failure?.isUnknown && { isUnknown: true, hint: failure.hint }),
+    waived,
+    ...(isStrict === false && { isStrict }),
+  };
+  return `${JSON.stringify(line)}\n`;
+}
+
+export function formatTimelinePassed(verdict: TimelineVerdict): string {
+  const passed = ['passed', ...formatLeniency([verdict])].join(', ');
+  return `The timeline has ended and ${passed}; the cluster keeps running.`;
 }
 
 export function formatServeInfo(info: ServeInfo, style: Style): string[] {

@@ -13,7 +13,7 @@ declare module '../../base/observation.ts' {
     /** The run has gone on for the watch, and has failed then, or could not evaluate a check. */
     'watch-failed': { error: Text; isFailureOfRun: boolean };
     /** A note or a check needs a replay, and the run has real processes, or follows the wall clock. */
-    'replay-impossible': { hasRealProcesses: boolean };
+    'replay-impossible': { hasRealProcesses: boolean; needsClients?: boolean };
   }
 }
 
@@ -36,13 +36,15 @@ export const notVerified: Rule = {
       };
     },
 
-    'replay-impossible': ({ hasRealProcesses }) => ({
+    'replay-impossible': ({ hasRealProcesses, needsClients }) => ({
       facts: {
         why: hasRealProcesses
           ? msg`[real-processes-not-replayable] a run with real processes cannot be replayed`
           : msg`[live-not-replayable] a served or interactive run is not replayed`,
       },
-      hint: msg`[add-for] Add \`for\` to show that the check stays true, and wait for any background job.`,
+      hint: needsClients
+        ? msg`[write-for-serving] Replace \`cluster: serving\` with a command or a workload that writes.`
+        : msg`[add-for] Add \`for\` to show that the check stays true, and wait for any background job.`,
     }),
   },
 };

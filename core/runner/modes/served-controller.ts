@@ -4,7 +4,9 @@
  *
  * The run outlives its timeline, until it fails or gets a `stop` input. A stop first gives the requested steps that are
  * still running its grace period, and then waits briefly for monitors that have not been evaluated yet. A check that is
- * still undecided after that fails the run.
+ * still undecided after that makes the run UNKNOWN.
+ *
+ * A strict run watches its checks while the external programs are still there, in place of the usual overtime.
  */
 
 import { msg } from '../../base/errors/message.ts';
@@ -20,6 +22,7 @@ import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import {
   areMonitorsStarting,
   findUndecidedCheck,
+  type UndecidedCheck,
   unseenChecks,
 } from '../../timeline/assertions/undecided.ts';
 import { isStepError, StepFailure } from '../../timeline/failure-draft.ts';
@@ -27,6 +30,7 @@ import type { StepOutcome } from '../../timeline/outcome.ts';
 import type { StepScope } from '../../timeline/step-scope.ts';
 import type { StepContext } from '../../timeline/steps/step-context.ts';
 import type { TimelineInput } from '../../timeline/timeline.ts';
+import type { RunWatch } from '../../timeline/watch/recorder/run-watch.ts';
 import type { NeighbourPlan } from '../specification.ts';
 import type { PauseState, StepError } from './interactive-client.ts';
 import { toStepError } from './interactive-session.ts';
@@ -35,6 +39,7 @@ import type { RunInspector } from './run-inspector.ts';
 /** How long a stop waits for the first evaluation of the monitored checks, and how often it looks. */
 const MONITOR_GRACE_US = 1_000_000;
 const MONITOR_POLL_US = 10_000;
+const WATCH_POLL_US = 100_000;
 
 /** The external programs that take part in a run, either live or replayed from a recording. */
 export interface ExternalPeers {
@@ -54,8 +59,8 @@ export interface LiveConnection {
   onStart(api: ServedRunApi): void;
   /** Called when setup is complete. From virtual time `at` (microseconds), the run is paced by the wall clock. */
   onReady(at: number): void;
-  /** Called when the timeline has ended and passed. After a failure, the run ends instead. */
-  onTimelinePassed(): void;
+  /** Called when all checks of the timeline have passed and were watched. After a failure, the run ends instead. */
+  onTimelineOver(atUs: number): void;
   /**
    * Called when a requested step has ended. `asked` is the request's number, starting at 1. The step's commands are
    * still on their way, and have reached the hosts by the virtual time `effectiveAtUs`.
@@ -105,7 +110,7 @@ export class ServedRunController {
 
   /** `onError`: ends the run after an exception in Quorate's own code. */
   constructor(
-    private readonly context: StepContext,
+    private readonly context: StepContext & { readonly runWatch: RunWatch | undefined },
     private readonly live: LiveConnection | undefined,
     private readonly onError: (error: unknown) => void,
   ) {
@@ -115,13 +120,23 @@ export class ServedRunController {
     );
   }
 
-  /** Announces the verdict once every `sometimes` has held. Never resolves: only {@link input} can end the run. */
+  /** Announces the end of the timeline. Never resolves: only {@link input} can end the run. */
   async runUntilStopped(): Promise<never> {
     const { context } = this;
     await context.timeline.until(() => (unseenChecks(context).length === 0 ? true : undefined));
+    if (context.runWatch) await this.finishWatch(context.runWatch);
     this.isTimelineOver = true;
-    if (context.timeline.endedAt === undefined) this.live?.onTimelinePassed();
+    if (context.timeline.endedAt === undefined) this.live?.onTimelineOver(context.timeline.now);
     return new Promise(() => {});
+  }
+
+  /** Also waits for the windows of `whenever` that open in the meantime. */
+  private async finishWatch(watch: RunWatch): Promise<void> {
+    const { context } = this;
+    const { timeline } = context;
+    while (watch.needsOvertime || findUndecidedCheck(context, true))
+      await timeline.sleepUntil(timeline.now + WATCH_POLL_US);
+    watch.close();
   }
 
   private input(input: TimelineInput): void {
@@ -150,11 +165,13 @@ export class ServedRunController {
       this.endAfter(MONITOR_POLL_US);
       return;
     }
-    const check = findUndecidedCheck(context, isTimelineOver);
+    const check: UndecidedCheck | undefined =
+      findUndecidedCheck(context, isTimelineOver) ?? context.runWatch?.unfinishedCheck;
     this.wasStoppedEarly = !isTimelineOver && !check;
     if (check) {
       const message = msg`[stopped-undecided] the run was stopped before this check was decided: ${check.title}`;
-      context.fail({ kind: 'undecided', message, at: check.at, step: check.path });
+      const hint = msg`[await-verdict] Wait for the verdict of the timeline before you stop the run.`;
+      context.fail({ kind: 'undecided', message, hint, at: check.at, step: check.path });
     }
     context.timeline.end();
   }

@@ -130,7 +130,7 @@ export interface RunCircumstances {
   readonly isSweep?: boolean;
   /** Whether the user has asked for only the first part of the timeline. */
   readonly isPartial?: boolean;
-  /** Whether the scenario is written in a test, which may assert on the result itself. */
+  /** Whether the scenario is written in a test, or is served to one, which may make the assertions itself. */
   readonly isInTest?: boolean;
   /** Whether to spend replays on a note that changes no verdict. */
   readonly isExplained?: boolean;

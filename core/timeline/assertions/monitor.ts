@@ -80,10 +80,10 @@ export class Monitor {
   async judgeSoFar(): Promise<void> {
     await this.awaitAnswers();
     for (const entry of this.checks) {
-      const { word, recording } = entry;
-      if (recording.run.readsMeasure) this.sampleMeasure(entry);
-      if (word !== 'sometimes') this.failUnlessHeld(entry, JUDGES[word](signalOf(entry)));
+      if (entry.recording.run.readsMeasure) this.sampleMeasure(entry);
+      this.judge(entry);
     }
+    for (const rule of this.rules) rule.observeSoFar();
   }
 
   /** The rules of `whenever` with an open window. */
@@ -202,8 +202,13 @@ export class Monitor {
   }
 
   private finish(entry: MonitoredCheck): void {
+    entry.recording.sample();
+    this.judge(entry);
+    entry.recording.close();
+  }
+
+  private judge(entry: MonitoredCheck): void {
     const { word, recording } = entry;
-    recording.sample();
     if (word === 'sometimes') {
       const seenAt = sometimes(recording.signal);
       if (seenAt !== undefined)
@@ -212,7 +217,6 @@ export class Monitor {
       this.failUnlessHeld(entry, JUDGES[word](signalOf(entry)));
       if (this.context.timeline.endedAt === undefined) this.observeEnd(entry);
     }
-    recording.close();
   }
 
   private observeEnd({ word, check, recording, absent }: MonitoredCheck): void {

@@ -71,13 +71,17 @@ export class WheneverMonitor {
 
   /** Stops watching the condition, and waits for the answers that are still due. */
   async close(): Promise<void> {
+    this.condition.sample();
+    this.condition.close();
+    this.observeSoFar();
+    await this.answered();
+  }
+
+  observeSoFar(): void {
     const { condition, rule, answers } = this;
     const { observe } = this.context;
-    condition.sample();
-    condition.close();
     observe({ kind: 'whenever-ended', windowCount: answers.length }, rule);
     observeMonitored(observe, condition, rule);
-    await this.answered();
   }
 
   /**

@@ -84,6 +84,44 @@ test('an `always` that cannot be evaluated at the stop is undecided', async () =
   await expect(served.close()).rejects.toThrow('before this check was decided');
 });
 
+test.each([
+  [
+    'needs a replay',
+    { timeline: [{ expect: { cluster: 'serving' } }] },
+    'Replace `cluster: serving`',
+  ],
+  [
+    'is never triggered',
+    { timeline: SHORT, whenever: [{ when: MISSING, ['then' as string]: ROOT, within: '1s' }] },
+    'never became true',
+  ],
+])('a check that %s is UNKNOWN, in the replay too', async (_, scenario, why) => {
+  const record = join(folder, 'unknown.rec');
+  const served = await serveTimeline(scenario, { record });
+  await expect(served.timelineEnded()).rejects.toThrow(new RegExp(`UNKNOWN.*${why}`, 's'));
+  const replay = await quorate(['run', '--replay', record]);
+  expect(replay).toMatchObject({ code: 1, stderr: expect.stringContaining('the trace matches') });
+  expect(replay.stdout).toMatch(new RegExp(`UNKNOWN.*${why}`, 's'));
+});
+
+test('a check that does not last fails the timeline, and one that is still watched is undecided', async () => {
+  const timeline = [
+    KILL,
+    { host: 'z1', run: 'touch /x' },
+    { expect: { file: '/x', host: 'z1', exists: true } },
+  ];
+  const watched = await serveTimeline({ timeline });
+  await watched.step({ wait: '1s' });
+  await expect(watched.close()).rejects.toThrow(/UNKNOWN.*was decided: .*\/x/s);
+
+  const record = join(folder, 'fallen.rec');
+  const expiring = timeline.with(1, { host: 'z1', run: 'touch /x; (sleep 1; rm /x) &' });
+  const served = await serveTimeline({ timeline: expiring }, { record });
+  await expect(served.timelineEnded()).rejects.toThrow(/FAIL.*no longer true/s);
+  const replay = await quorate(['run', '--replay', record]);
+  expect(replay.stdout).toMatch(/FAIL.*no longer true/s);
+});
+
 test('a timeline without a check left can be stopped', async () => {
   await (await serveTimeline({ timeline: [{ wait: '50m' }] })).close();
 });

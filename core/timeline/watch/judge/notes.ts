@@ -148,12 +148,14 @@ function observeMissingReplay(
   const noted = notes
     .filter(isLocated)
     .filter(({ code }) => NOTES_FOR_REPLAYS.includes(code))
-    .map(({ subject, at }) => ({ title: subject, at }));
+    .map(({ subject, at, code }) => ({ title: subject, at, code }));
   const unverified = judged
     .filter(({ watch, outcome }) => watch.early && outcome.kind === 'unverified')
     .map(({ check }) => check);
 
   const hasRealProcesses = replays === 'real-processes';
-  for (const subject of [...noted, ...unverified])
-    judge.observe({ kind: 'replay-impossible', hasRealProcesses }, subject);
+  for (const subject of [...noted, ...unverified]) {
+    const needsClients = 'code' in subject && subject.code === servingUnconfirmed.code;
+    judge.observe({ kind: 'replay-impossible', hasRealProcesses, needsClients }, subject);
+  }
 }

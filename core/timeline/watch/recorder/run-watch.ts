@@ -35,6 +35,7 @@ export class RunWatch implements RunObserver {
   private readonly recorder: Recorder;
   private readonly followed = new Set<Followed>();
   private earliestEndUs = 0;
+  private finalRecord: WatchRecord | undefined;
 
   constructor(
     private readonly context: WatchContext,
@@ -44,15 +45,27 @@ export class RunWatch implements RunObserver {
   }
 
   get record(): WatchRecord {
-    return this.recorder.record;
+    return this.finalRecord ?? this.recorder.record;
   }
 
   get needsOvertime(): boolean {
+    return this.earliestEndUs > this.context.timeline.now || this.unfinishedCheck !== undefined;
+  }
+
+  /** A check that has passed, but has not been recorded for long enough. */
+  get unfinishedCheck(): Subject | undefined {
     const { now } = this.context.timeline;
-    return (
-      this.earliestEndUs > now ||
-      [...this.followed].some((check) => runNeededUntilUs(this.stateOf(check)) > now)
-    );
+    return [...this.followed].find((check) => runNeededUntilUs(this.stateOf(check)) > now)?.check;
+  }
+
+  /** Ends the watch of a run that goes on, so that what happens later does not count against its checks. */
+  close(): void {
+    for (const { recording } of this.followed) {
+      recording.sample();
+      recording.close();
+    }
+    this.followed.clear();
+    this.finalRecord = structuredClone(this.recorder.record);
   }
 
   /** Asks for overtime until then, whether or not a check needs it. */
@@ -143,6 +156,7 @@ export class RunWatch implements RunObserver {
   }
 
   private closeIfDone(followed: Followed): void {
+    if (this.finalRecord) return;
     followed.recording.sample();
     if (isSignalNeeded(this.stateOf(followed))) return;
     followed.recording.close();

@@ -1,0 +1,48 @@
+/** Judges a served run as `quorate run --replay` judges its recording. */
+
+import type { ScenarioResult } from '../../core/result/result.ts';
+import type { ExternalPeers } from '../../core/runner/modes/served-controller.ts';
+import { SILENT } from '../../core/runner/plugin-console.ts';
+import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
+import {
+  applyNotes,
+  conclude,
+  preparedForVerdict,
+  settleNotes,
+} from '../../core/runner/verdict/verdict.ts';
+import { RunPool } from '../run/pool/run-pool.ts';
+import type { ServeTask } from './serve-worker.ts';
+
+type Served = Pick<ServeTask, 'scenario' | 'seed' | 'executor' | 'isStrict'>;
+
+/** A run that was stopped during a final `wait` has no verdict, unless its notes are against it. */
+export async function judgeServed(
+  result: ScenarioResult,
+  { scenario, isStrict }: Served,
+): Promise<ScenarioReport> {
+  if (!isStrict) return { ...(await settleNotes(result, scenario)), isStrict };
+
+  const complete = conclude(result, { interrupted: false });
+  const judged = applyNotes(await settleNotes(complete, scenario, { isStrict, isInTest: true }));
+  return judged.failure ? judged : conclude(judged, { interrupted: result.interrupted });
+}
+
+/**
+ * Gives the verdict at the end of the timeline. Many notes are known only once a run has ended, and a served one goes
+ * on. So this judges a replay that is stopped at that moment.
+ */
+export async function judgeTimeline(
+  served: Served,
+  peers: ExternalPeers,
+  signal: AbortSignal,
+): Promise<ScenarioReport> {
+  const { scenario, seed, executor } = served;
+  await using pool = new RunPool(1, executor);
+  const options = { ...SILENT, seed, executor, outside: peers };
+  const { result } = await pool.run({
+    scenario: preparedForVerdict(scenario, true),
+    options,
+    signal,
+  });
+  return judgeServed(result, served);
+}
