@@ -80,17 +80,21 @@ export function headline(summary: RunSummary, mode: RunInfo['mode']): Text {
 
   const total = scenarios.length;
   const failed = countRuns(scenarios, 'failed') + countRuns(scenarios, 'broken');
+  const unknown = countRuns(scenarios, 'unknown');
   const skipped = countRuns(scenarios, 'skipped');
   const remarks = reasonsForIncomplete(summary);
 
   if (total === 1 && remarks.length === 0) {
+    if (unknown > 0) return msg`[one-run-unproved] ${firstRun.name}: not proved`;
     const verdict = firstRun.passed ? 'passed' : 'failed';
     return msg`[one-run] ${firstRun.name}: ${skipped > 0 ? 'skipped' : verdict}`;
   }
 
   if (skipped > 0) remarks.unshift(msg`[runs-skipped] ${skipped} skipped`);
+  if (unknown > 0) remarks.unshift(msg`[some-unproved] ${unknown} of ${total} runs not proved`);
   if (failed > 0)
     return joinTexts([msg`[some-failed] ${failed} of ${total} runs failed`, ...remarks], ', ');
+  if (unknown > 0) return joinTexts(remarks, ', ');
   if (exitCode !== 0) return msg`[runs-incomplete] Incomplete: ${joinTexts(remarks, ', ')}`;
   if (skipped === 0) return msg`[all-passed] All ${total} runs passed`;
   return joinTexts(

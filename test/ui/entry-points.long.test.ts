@@ -176,3 +176,29 @@ test.skipIf(NO_BROWSER)(
     expect(await page.getByRole('tab').count()).toBe(0);
   },
 );
+
+test.skipIf(NO_BROWSER)(
+  `a page shows what would settle a doubt, and each waiver${NO_BROWSER}`,
+  async () => {
+    const unchecked = 'cluster: { hosts: [m1] }\ntimeline: [{ wait: 1s }]\n';
+    const { run } = tempProject({
+      'doubted.yaml': unchecked,
+      'waived.yaml': `${unchecked}without: [{ warning: check/no-checks, because: it only idles }]\n`,
+    });
+    const browser = await startBrowser();
+    onTestFinished(() => browser.close());
+    const page = await browser.open((await run('run --reporter html')).stdout);
+    const badges = () => page.locator('.badge').allTextContents();
+
+    await page.getByRole('heading', { name: '1 of 2 runs not proved' }).waitFor();
+    await page.getByText('after the fault, or').waitFor();
+    expect(await badges()).toEqual(['UNKNOWN', 'PASS, 1 waived']);
+
+    await page.getByRole('button', { name: '中文' }).click();
+    await page.getByText('2 次运行中有 1 次未能证实').waitFor();
+    expect(await badges()).toEqual(['未能证实', '通过，已豁免 1 项']);
+
+    await page.evaluate("location.hash = '#/run/waived.yaml'");
+    await page.locator('.summary').getByText('it only idles').waitFor();
+  },
+);

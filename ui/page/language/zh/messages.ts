@@ -1085,7 +1085,10 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '请先用 `is: hung` 的 `disk` 故障让一次追加等待它的 fsync，然后再断电。记录的大小不能整除 512。',
   'uses-real-disk-and-clock': '不受影响，因为它使用的是你的机器的磁盘和时钟',
   'inject-on-simulated-host': '请在不运行真实进程的主机上注入该故障。',
-  'real-processes-not-replayable': '带有真实进程的运行无法重放；请加上 `for`，证明该检查一直成立',
+  'real-processes-not-replayable': '带有真实进程的运行无法重放',
+  'live-not-replayable': '对外服务的运行和交互式运行不会重放',
+  'add-for': '请加上 `for`，证明该检查一直成立，并等待所有后台作业结束。',
+  'end-with-wait': '要查看原因，请在时间线末尾加上 `wait: 30s`。',
   'write-for-serving': '请把 `cluster: serving` 换成会写入的命令或工作负载。',
   'await-verdict': '请等到时间线给出结论后再停止运行。',
   'stopped-undecided': '运行在这个检查得出结论之前就被停止了：{1}',
@@ -1120,6 +1123,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'all-passed': '{1} 次运行全部通过',
   grades: '成绩：{1}',
   'one-run': '{1}：{%2}',
+  'one-run-unproved': '{1}：未能证实',
+  'some-unproved': '{2} 次运行中有 {1} 次未能证实',
   'some-failed': '{2} 次运行中有 {1} 次失败',
 
   'sync-saved-data':
@@ -1226,7 +1231,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'end-timeline-with-wait': '在时间线的末尾加上 `wait: {1}`',
   'repeat-check-last': '在时间线的最后一步重复这项检查，加上 `for: {1}`，不加 `within`',
   'repeat-check-next': '在下一步重复这项检查，加上 `for: {1}`，不加 `within`',
-  'stops-being-true': '它在 {1} 后不再成立。要查看原因，请{2}。',
   'command-expects-nothing':
     '{1}。如果之后的命令已经断言了新的状态，请再用一个 `expect` 步骤断言它',
   'replay-ended-early': '重放提前结束',
@@ -1629,8 +1633,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'key-of': '{2} 的 `{1}`',
   keys: '它的键有 {1}',
   'known-fields': '`{1}` 有 {2}',
-  'warning-belongs-to-cluster':
-    '要关闭警告或提示，请把 `without` 写在 `cluster` 下，或写在某个检查上',
   'repeat-not-finished': '它在 {1} 上没有结束',
   'repeat-expected': '在 {1} 上，预期为 {2}，但得到：{3}',
   'writes-not-declared': '该负载没有声明哪些操作是写操作',
