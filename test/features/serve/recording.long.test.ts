@@ -35,8 +35,10 @@ function recorded(name: string, hasEnd = true): string {
     scenario,
   };
   const recorder = new Recorder(path, header as never);
-  recorder.append([{ to: 3, body: ['input', { kind: 'end', connection: 0 }] }], MOMENTS[0]!);
-  recorder.append([{ to: 0, body: ['step', {}] }], MOMENTS[1]!);
+  recorder.append([
+    { time: MOMENTS[0]!, lane: 3, input: ['input', { kind: 'end', connection: 0 }] },
+  ]);
+  recorder.append([{ time: MOMENTS[1]!, lane: 0, input: ['step', {}] }]);
   recorder.close(hasEnd ? { ended: ENDED, traceHash: 'abc' } : undefined);
   return path;
 }

@@ -36,7 +36,7 @@ test.each(['1', '2'])(
   async (seed) => {
     const { findings } = await outboxProject('drift').explore('a.yaml', '--bail', '--seed', seed);
     expect(findings).toMatchObject([
-      { first: 5, faults: [expect.stringMatching(/pause.*receiving Peer.* # for 15s$/)] },
+      { first: 7, faults: [expect.stringMatching(/pause.*receiving Peer.* # for 15s$/)] },
     ]);
   },
 );
@@ -46,7 +46,7 @@ test('a limit on retries is found by an outage that begins at an event', async (
   const { findings } = await here.explore('a.yaml', '--runs', '1', '--bail');
   expect(findings).toMatchObject([
     {
-      first: 12,
+      first: 13,
       faults: [expect.stringMatching(/partition.* # at `outbox\/promised`.*, for 3m$/)],
     },
   ]);
