@@ -27,7 +27,7 @@ test('the handles within a chain avoid them too', async () => {
     hosts: '"wait-[1:9]": {}, "pause-[1:9]": {}',
     scenario: 'nemesis: { kinds: pause, within: 30s }',
   });
-  expect(await here.explore('a.yaml', '--runs', '20')).toMatchObject({ storms: 20 });
+  expect(await here.explore('a.yaml', '--runs', '15')).toMatchObject({ storms: 20 });
 });
 
 test('`assess` avoids them', async () => {

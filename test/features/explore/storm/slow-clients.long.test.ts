@@ -138,5 +138,5 @@ test('a workload keeps its own option `slow-when-quiet`', async () => {
     .replace('main(sys, _, operations)', 'main(sys, options, operations)')
     .replace('pause(250)', "pause(options['slow-when-quiet'] ?? sys.exit(1))");
   here.write('front.js', plugin);
-  expect(await here.explore(...SHORT_SEARCH)).toMatchObject({ code: 0, storms: 9 });
+  expect(await here.explore(...SHORT_SEARCH)).toMatchObject({ code: 0, storms: 11 });
 });

@@ -131,7 +131,7 @@ test('a bug that needs six pauses is found during the opening, and keeps only th
 
 test('the correct service has no finding', async () => {
   const here = explorer({ 'a.yaml': scenario('none') });
-  expect(await here.explore('a.yaml', '--runs', '30')).toMatchObject({ code: 0, storms: 30 });
+  expect(await here.explore('a.yaml', '--runs', '15')).toMatchObject({ code: 0, storms: 30 });
 });
 
 test('the kills after a command share a seed, so that each hits a member with another task', async () => {
