@@ -29,7 +29,7 @@ import {
 } from './conf-layers.ts';
 import { KeyNames } from './key-names.ts';
 import { KeysOfRelease } from './keys-of-release.ts';
-import { withSuspect } from './suspect-names.ts';
+import { withSuspect } from './suspect.ts';
 
 export function buildXmlFile(
   name: string,

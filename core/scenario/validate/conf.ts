@@ -17,7 +17,7 @@ import {
   type Layer,
 } from './conf-layers.ts';
 import { buildXmlFile, checkXmlKeys, notModelledWarning } from './conf-xml.ts';
-import { withSuspect } from './suspect-names.ts';
+import { withSuspect } from './suspect.ts';
 
 export function buildConfFile(
   name: string,

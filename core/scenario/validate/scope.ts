@@ -27,9 +27,9 @@ import { notesOn } from '../../rules/judge.ts';
 import type { Waiver } from '../../rules/waiver.ts';
 import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import type { ClusterModel } from '../cluster-model.ts';
-import { allSteps, type Step } from '../model.ts';
 import type { StepBase, Titled } from '../step-parts.ts';
 import { type StepTitle, stepTitle } from '../step-title.ts';
+import { placesIn } from './covered-places.ts';
 import {
   emptyScopeContext,
   type OpenTerminal,
@@ -37,7 +37,6 @@ import {
   type StepsFile,
 } from './scope-context.ts';
 import { asList, checkName, entryOf, formatOneLine, reportNameTaken } from './shape.ts';
-import { placesIn } from './waivers.ts';
 
 export class Scope implements ReadContext {
   readonly hosts: readonly string[];
@@ -137,9 +136,9 @@ export class Scope implements ReadContext {
     this.#waive(waivers, [...placesIn(check), ...this.#owners]);
   }
 
-  /** Also covers the steps that the step has included from other files. */
-  waiveForStep(waivers: readonly Waiver[], step: Step): void {
-    const sources = allSteps([step]).flatMap((inner) => this.context.written.get(inner) ?? []);
+  /** @param steps the step and all that it contains, also those that it has included from other files */
+  waiveForSteps(waivers: readonly Waiver[], steps: readonly StepBase[]): void {
+    const sources = steps.flatMap((step) => this.context.written.get(step) ?? []);
     this.#waive(waivers, sources.flatMap(placesIn));
   }
 

@@ -9,6 +9,7 @@ import { COMBINATOR_KEYWORDS } from '../grammar/value-words.ts';
 import { readKeyword, readKeywords } from '../grammar/word.ts';
 import { WRONG_COMMAND_KEY_HINTS, WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
 import type { Step } from '../model.ts';
+import { allSteps } from '../model.ts';
 import type { StepBase } from '../step-parts.ts';
 import { stepTitle } from '../step-title.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
@@ -107,7 +108,7 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
   if (!step) return undefined;
 
   scope.recordSource(step, map);
-  if (waivers.length > 0) scope.waiveForStep(waivers, step);
+  if (waivers.length > 0) scope.waiveForSteps(waivers, allSteps([step]));
   return hasUnknownKeys ? undefined : step;
 }
 

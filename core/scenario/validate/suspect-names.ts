@@ -7,7 +7,6 @@
  */
 
 import { messageAt } from '../../base/errors/message.ts';
-import { isTypoOf } from '../../plugin/values/names.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { Problem } from '../../plugin/values/source.ts';
 import type { LocatedNote } from '../../result/note.ts';
@@ -18,11 +17,6 @@ interface CheckedCluster {
   readonly model: ClusterModel;
   readonly warnings: readonly Problem[];
   readonly without: ReadonlySet<string>;
-}
-
-/** @param meant the nearest known name */
-export function withSuspect(warning: Problem, name: string, meant: string | undefined): Problem {
-  return { ...warning, suspect: { name, isTypo: meant !== undefined && isTypoOf(name, meant) } };
 }
 
 export function rejectTypos(warnings: readonly Problem[], sink: ProblemSink): void {

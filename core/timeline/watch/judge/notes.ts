@@ -77,7 +77,7 @@ function observationOfStep(
   if (!disruption || isRejected) return undefined;
 
   const facts = {
-    wasAlwaysTrue: judged.every((each) => isUntouchedByFault({ ...each, record })),
+    wasAlwaysTrue: judged.every((each) => isUntouchedByFault(each.check, record, each.watch)),
     hasSurvived: judged.every(isSurvival),
   };
 

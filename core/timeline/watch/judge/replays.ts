@@ -43,7 +43,7 @@ export function* watchUnderLoad(watched: Watched, variation: Variation = {}): In
     const slow = yield* watchInReplay(watched, forUs, { ...variation, slowsWorkloads: true });
     const wentWrong = slow.fall
       ? !isNormalEnd(watched, slow.fall)
-      : !isClean(slow) && isUntouchedByFault(watched);
+      : !isClean(slow) && isUntouchedByFault(watched.check, watched.record, watched.watch);
     if (!wentWrong) return slow;
   }
   return yield* watchInReplay(watched, forUs, variation);

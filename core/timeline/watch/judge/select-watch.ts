@@ -10,7 +10,6 @@ import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { NEVER } from '../record.ts';
-import type { Watched } from './inquiry.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
 
@@ -104,11 +103,11 @@ function earlinessOf(
 }
 
 /** Whether the record shows that the check was true before the last disruption, and has been ever since. */
-export function isUntouchedByFault({
-  check,
-  record,
-  watch,
-}: Pick<Watched, 'check' | 'record' | 'watch'>): boolean {
+export function isUntouchedByFault(
+  check: RecordedCheck,
+  record: WatchRecord,
+  watch: Watch,
+): boolean {
   if (watch.early !== 'after-fault' || check.owner !== 'expect') return false;
   return (check.past[0]?.time ?? NEVER) <= lastDisruption(check, record)!.beganUs + INSTANT_US;
 }

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { failureOf, LIT, resultOf, turning, verdictOf } from '../lamp.ts';
 
 const OTHER = '{ lamp/lit: m2 }';
-const KNOCK = '{ fault: lamp/knock, as: knock }';
 const NOTED = 'passed check/some-hosts';
 const WAIT = '{ wait: 2500ms }';
 
