@@ -7,6 +7,7 @@ import { jobRunning } from './commands/job-running.ts';
 import { scriptIncomplete } from './commands/script-incomplete.ts';
 import { faultNeverFired } from './faults/fault-never-fired.ts';
 import { findingDiverged } from './faults/finding-diverged.ts';
+import { healedAtOnce } from './faults/healed-at-once.ts';
 import { misplacedOption } from './faults/misplaced-option.ts';
 import { nothingTorn } from './faults/nothing-torn.ts';
 import { sameRestartTimes } from './faults/same-restart-times.ts';
@@ -68,6 +69,7 @@ import { temporaryResult } from './watch/temporary-result.ts';
 import { deadClient } from './workloads/dead-client.ts';
 import { lossExcused } from './workloads/loss-excused.ts';
 import { noOperations } from './workloads/no-operations.ts';
+import { oldWork } from './workloads/old-work.ts';
 import { onlyReads } from './workloads/only-reads.ts';
 import { unknownOperations } from './workloads/unknown-operations.ts';
 import { workloadFailed } from './workloads/workload-failed.ts';
@@ -80,6 +82,7 @@ export const CORE_RULES = [
   scriptIncomplete,
   faultNeverFired,
   findingDiverged,
+  healedAtOnce,
   misplacedOption,
   nothingTorn,
   sameRestartTimes,
@@ -141,6 +144,7 @@ export const CORE_RULES = [
   deadClient,
   lossExcused,
   noOperations,
+  oldWork,
   onlyReads,
   unknownOperations,
   workloadFailed,

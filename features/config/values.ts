@@ -66,7 +66,7 @@ export function readVersions(texts: string, before: Versions | undefined): Versi
 
 /** Whatever level a project has set, it means strict mode. */
 export function readStrictLevel(text: string): true {
-  return /^[1-5]$/.test(text) || throwBadChoice(text, 'strict level', '1 to 5');
+  return /^\d+$/.test(text) || throwBadChoice(text, 'number', '`strict` instead');
 }
 
 /** Parses a positive duration, such as `90s` or `1m30s`, into microseconds. */

@@ -12,6 +12,9 @@ import type { OtherHarm } from '../trials/verdict.ts';
 
 export const EXPLORATION_SCHEMA = 'quorate-exploration/2';
 
+/** The code of a note that reports a waiver. */
+export const WAIVED = 'waived';
+
 export interface Exploration {
   /** The file that was explored. */
   readonly path: string;

@@ -209,7 +209,12 @@ class Explorer {
     const coverage = { ...this.coverage, combinations, opening };
     // Without a storm, nothing has had the chance to settle a doubt.
     const doubts = storms > 0 ? this.doubts.all : [];
-    const notes = noteFields([...doubts, ...this.notes, ...this.misspeltCauses()]);
+    const notes = noteFields([
+      ...doubts,
+      ...this.doubts.waived,
+      ...this.notes,
+      ...this.misspeltCauses(),
+    ]);
     const { shard, hasOpening } = this.options;
 
     // With more shards than storms, some shards are empty. Do not report those as untested.
@@ -219,7 +224,7 @@ class Explorer {
       ? undefined
       : (untestedReason(storms, coverage, isShard) ??
         untestedShards(this.trials.subjects) ??
-        (doubts[0] && `Every run has the note \`${doubts[0].code}\`.`));
+        (doubts[0] && `Every run that passed has the note \`${doubts[0].code}\`.`));
     const share = shareOfOpening(this.opening, shard);
     const unfinishedOpening = findUnfinishedOpening(share, this.ranOpening);
 

@@ -7,30 +7,44 @@
 import { english } from '../../core/base/errors/message.ts';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { Note } from '../../core/result/note.ts';
-import { readNotes } from '../../core/result/stored-notes.ts';
+import { decidingWaivedNotes, readNotes } from '../../core/result/stored-notes.ts';
 import { isAboutAllRuns } from '../../core/rules/catalogue.ts';
+import { withCaveatsNoted } from '../../core/runner/verdict/caveat-notes.ts';
 import { withUnacceptedReleasesNoted } from '../../core/runner/verdict/unaccepted-releases.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { type Diagnostic, diagnostic } from '../trials/diagnostic.ts';
+import { WAIVED } from './exploration.ts';
 import type { Trial } from './trial.ts';
 
 export class LastingDoubts {
   /** By subject: the notes that all of its passed runs have had. */
   private readonly shared = new Map<number, readonly Note[]>();
+  private readonly waivedByKey = new Map<string, Note>();
 
   constructor(private readonly scenarios: readonly ScenarioModel[]) {}
 
   add({ storm: { subject }, result }: Trial): void {
     if (!result.passed) return;
 
-    const notes = readNotes(withUnacceptedReleasesNoted(result, this.scenarios[subject]!)).filter(
-      ({ effect }) => effect !== 'informs',
-    );
+    const scenario = this.scenarios[subject]!;
+    const noted = withUnacceptedReleasesNoted(withCaveatsNoted(result, scenario), scenario);
+    for (const note of decidingWaivedNotes(noted)) this.waivedByKey.set(keyOf(note), note);
+
+    const notes = readNotes(noted).filter(({ effect }) => effect !== 'informs');
     const earlier = this.shared.get(subject) ?? notes;
     this.shared.set(
       subject,
       earlier.filter((note) => hasNote(notes, note)),
     );
+  }
+
+  /** One note for each doubt that a run has had, and the user has waived. */
+  get waived(): Diagnostic[] {
+    return [...this.waivedByKey.values()].map(({ code, subject, waiver }) => {
+      const { because } = waiver!;
+      const text = `\`${subject}\`: \`${code}\` is waived: ${because}.`;
+      return diagnostic(WAIVED, { code, subject, because }, text);
+    });
   }
 
   get all(): Diagnostic[] {

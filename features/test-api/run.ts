@@ -10,6 +10,7 @@ import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { type RunVerdict, verdictOf } from '../../core/result/verdict.ts';
 import { RULES } from '../../core/rules/catalogue.ts';
+import { provesNothing } from '../../core/runner/verdict/verdict.ts';
 import { drawFailure } from '../../report/failure/failure.ts';
 import { formatRunFacts, placedText, runNotes } from '../../report/outcome.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
@@ -186,7 +187,9 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
       );
     }
 
-    if (by === undefined && this.verdict === 'unknown') {
+    // A test of a plugin may expect a doubt, but only by its own code.
+    const namesDoubt = by === failure.by && (failure.kind === 'strict' || provesNothing(failure));
+    if (this.verdict === 'unknown' && !namesDoubt) {
       const message = `${this.name} should have failed, but ended without a verdict, by \`${failure.by}\``;
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
     }

@@ -155,7 +155,7 @@ These keys can change the verdict or the trace of a simulated run: ${codeList(de
 | a rerun in an HTML report, and \`merge-reports\` | those with which the runs were made, including flags |
 | \`play\` and \`playAll\` | all of them, [with \`applyToPlay\`](../testing.md#the-projects-settings) |
 | \`shell\` | \`seed\`, \`uptime\` and \`software\` |
-| \`serve\` | \`seed\` and \`software\`. A served timeline is never strict |
+| \`serve\` | \`seed\`, \`software\` and, for a timeline, \`strict\` |
 | \`grade\` | none, so that an exercise is the same for students who do not have the project |
 
 \`executor\` and \`timeout\` do not apply to \`play\` or in the browser, which always simulate.

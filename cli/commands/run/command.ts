@@ -131,7 +131,10 @@ export const addRun: AddCommand = (program, lazy) =>
       ),
     )
     // After `--strict`, since Commander otherwise sets a default, which would hide where the value comes from.
-    .option('--no-strict', 'only print the notes, so that a run which proves nothing can pass')
+    .option(
+      '--no-strict',
+      'skip the watch and let no note decide, so that a run which proves nothing can pass',
+    )
     .addOption(
       optionWithEnv('--strict-level <n>', 'the same as --strict', readStrictLevel).hideHelp(),
     )

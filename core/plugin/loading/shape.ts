@@ -122,6 +122,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       kinds: 'texts',
       noEffect: 'function',
       ignoredOptions: 'function',
+      tornHosts: 'function',
       draw: 'function',
       begin: 'function!',
       end: 'function',

@@ -33,6 +33,8 @@ export type Measurement =
       readonly hadNoClient?: boolean;
       /** The workload writes too, but all successes in this part of the run were reads. */
       readonly hasOnlyReads?: boolean;
+      /** The value covers the whole run, and nothing has been added to it since the last fault. */
+      readonly isOld?: () => boolean;
       /** Finds the events that explain a bad value. The last one is the most relevant. */
       readonly evidence?: () => readonly {
         readonly hostIndex: number;

@@ -28,7 +28,7 @@ export const nothingTorn: Rule = {
   effect: 'doubts',
   isAboutAllRuns: true,
   message: '`torn` tore no write, because {why}',
-  hint: 'Cut the power with `before: { call: fsync }`, after an append to a file that is not empty. The size of the record must not divide 512.',
+  hint: 'Run a workload that writes during the cut, or remove `torn`. A write can tear if it appends to a file that is not empty, and its size does not divide 512.',
   judge: {
     'tear-attempt'({ files, isOfRealProcess }, { notesHere }) {
       // `torn` together with `synced` has its own note.

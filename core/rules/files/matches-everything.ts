@@ -12,7 +12,7 @@ export const matchesEverything: Rule = {
   code: 'check/matches-everything',
   effect: 'doubts',
   message: 'this matcher accepts everything',
-  hint: 'Specify the expected value, or omit the matcher.',
+  hint: 'Specify the expected value, or delete the check.',
   judge: {
     'unconditional-matcher': () => ({}),
   },

@@ -21,7 +21,6 @@ export const ignoredProperty: Rule = {
   judge: {
     'properties-ignored': ({ features }) => ({
       facts: { properties: formatList(features.map(({ name }) => name)) },
-      mayCauseFailure: features.some(({ isLenient }) => !isLenient),
     }),
   },
 };

@@ -7,8 +7,6 @@ export interface UnmodelledFeature {
   readonly name: string;
   /** A clause that names the feature, and says what the real software would do. */
   readonly description: Text;
-  /** It cannot explain a failure. */
-  readonly isLenient?: boolean | undefined;
 }
 
 declare module '../../base/observation.ts' {
@@ -30,7 +28,6 @@ export const notModelled: Rule = {
           '; ',
         ),
       },
-      mayCauseFailure: features.some(({ isLenient }) => !isLenient),
     }),
   },
 };

@@ -21,7 +21,7 @@ export const heldBeforeFault: Rule = {
   isAboutAllRuns: true,
   message:
     'the check was already true before the fault or command and never became false, so `within` proves nothing',
-  hint: "Check something that the fault makes false, such as `{ count: leader Role, except: old, is: 1 }`. If it must stay true, replace `within` with a `for` that is longer than the cluster's timeouts.",
+  hint: "If the check must stay true, replace `within` with a `for` that is longer than the cluster's timeouts. If it expects a change, aim the fault at what it checks, or count only what is new with `since`.",
 
   judge: {
     'recovery-watched'({ wasAlwaysTrue, claimsSurvival, hasSurvived }) {

@@ -8,6 +8,9 @@ import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts
 import { monitoredChecks } from '../../scenario/monitors.ts';
 import { withRulings } from './notes-of-file.ts';
 
+/** A lone `sleep` or `true`, or a single line that ends with `|| true` or `; true`, and does not call `exit`. */
+const ALWAYS_SUCCEEDS = /^(sleep [\w.]+|(?!.*\bexit\b)(.*(\|\||;) *)?true)$/;
+
 interface InvocationFacts {
   readonly isSweep: boolean;
   readonly needsChecks: boolean;
@@ -70,5 +73,12 @@ function checksOf(scenario: ScenarioModel): Observation<'scenario-checks'> {
 
 function canFail(step: Step): boolean {
   if (step.verb === 'wait') return 'event' in step.until;
-  return ['expect', 'run', 'type', 'transcript'].includes(step.verb);
+  if (step.verb === 'run') return canCommandFail(step);
+  return ['expect', 'type', 'transcript'].includes(step.verb);
+}
+
+function canCommandFail({ text, result }: Step<'run'>): boolean {
+  const { exit, stdout, stderr, output, took } = result;
+  if (stdout ?? stderr ?? output ?? took) return true;
+  return exit !== 'any' && !ALWAYS_SUCCEEDS.test(text.trim());
 }

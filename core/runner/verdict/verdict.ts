@@ -108,7 +108,7 @@ export function judgeExecution(
 }
 
 /** Whether the run ended for lack of evidence, and not because something was seen to break. */
-function provesNothing(failure: Failure): boolean {
+export function provesNothing(failure: Failure): boolean {
   return (
     failure.by === NOT_MODELLED_FAILURE ||
     failure.kind === 'undecided' ||
@@ -277,7 +277,11 @@ export function applyNotes<R extends ScenarioResult>(
   )
     return { ...result, failure: { ...failure, isUnknown: true } };
 
-  const deciding = notes.filter(({ effect }) => effect !== 'informs');
+  // A failure that such a note may explain does not satisfy `fails` either.
+  const isExpected = result.expectedFailure !== undefined;
+  const deciding = notes.filter(
+    ({ effect, mayCauseFailure }) => effect !== 'informs' || (isExpected && mayCauseFailure),
+  );
   if (!result.passed || deciding.length === 0) return result;
 
   const { code, effect, message, hint, at } = deciding.reduce(moreSevere);
@@ -288,7 +292,7 @@ export function applyNotes<R extends ScenarioResult>(
       ...render({ message, hint }),
       remark: code,
       atMs: result.virtualTimeMs,
-      ...(effect === 'doubts' && { isUnknown: true }),
+      ...(effect !== 'refutes' && { isUnknown: true }),
     },
   });
 }

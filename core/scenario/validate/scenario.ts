@@ -8,6 +8,7 @@ import type { MapNode, Problem, SourceNode, Span } from '../../plugin/values/sou
 import type { ClusterWarning } from '../../result/failure.ts';
 import type { LocatedNote } from '../../result/note.ts';
 import { noteFromProblem } from '../../result/stored-notes.ts';
+import { RULES } from '../../rules/catalogue.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import type { Param } from '../expand/params.ts';
 import { otherLevelHint } from '../grammar/file-levels.ts';
@@ -16,6 +17,7 @@ import { SCENARIO_KEYWORDS } from '../grammar/scenario-words.ts';
 import { readKeyword } from '../grammar/word.ts';
 import type { ScenarioModel } from '../model.ts';
 import { STAGES_BEFORE_RUNNING, type UptimeSetting } from '../uptime.ts';
+import { placeStepWaivers, type StepWaiver } from './covered-places.ts';
 import { checkExercise } from './exercise.ts';
 import { type FailsSource, readFails } from './fails.ts';
 import { observeMisspeltAbsences } from './misspelt-absences.ts';
@@ -70,7 +72,8 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const { model: cluster, registry, stages, tooLarge } = source.cluster;
 
   const notes: LocatedNote[] = [];
-  const waivers = [...source.cluster.waivers];
+  const waivers = source.cluster.waivers.filter(({ code }) => Object.hasOwn(RULES, code));
+  const stepWaivers: StepWaiver[] = [];
   const files = new Map([[file, unexpanded]]);
   const use: ScopeContext['use'] = (...args) => {
     const used = source.use(...args);
@@ -83,6 +86,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     written,
     notes,
     waivers,
+    stepWaivers,
     chain: [file],
     outerKeyHint: (key) => otherLevelHint(key, 'step'),
   });
@@ -117,6 +121,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   checkExercise(root, timeline, scope);
 
   const eventually = read('eventually') ?? [];
+  waivers.push(...placeStepWaivers(stepWaivers, written));
   observeSingleBraces([...files.values()], startState.setup, scope);
   observeMatrix(unexpanded, scope);
   notes.push(...judgeSuspectNames(source.cluster, [...startState.setup, ...timeline], scope));

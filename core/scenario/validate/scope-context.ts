@@ -9,6 +9,7 @@ import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source
 import type { LocatedNote } from '../../result/note.ts';
 import type { Waiver } from '../../rules/waiver.ts';
 import type { StepBase } from '../step-parts.ts';
+import type { StepWaiver } from './covered-places.ts';
 
 /** A named terminal. `host` is undefined if the step that opened the terminal was invalid. */
 export interface OpenTerminal {
@@ -44,6 +45,7 @@ export interface ScopeContext {
   readonly written: StepSources;
   readonly notes: LocatedNote[];
   readonly waivers: Waiver[];
+  readonly stepWaivers: StepWaiver[];
   /** The open terminals. All scopes share this map, since a terminal outlives the branch that opened it. */
   readonly terminals: Map<string, OpenTerminal>;
   readonly workloads: Map<string, WorkloadDefinition>;
@@ -61,6 +63,7 @@ export function emptyScopeContext(): ScopeContext {
     written: new Map(),
     notes: [],
     waivers: [],
+    stepWaivers: [],
     terminals: new Map(),
     workloads: new Map(),
   };

@@ -133,17 +133,13 @@ export class Scope implements ReadContext {
   }
 
   waiveForCheck(waivers: readonly Waiver[], check: MapNode): void {
-    this.#waive(waivers, [...placesIn(check), ...this.#owners]);
+    const covers = [...placesIn(check), ...this.#owners];
+    this.context.waivers.push(...waivers.map((waiver) => ({ ...waiver, covers })));
   }
 
   /** @param steps the step and all that it contains, also those that it has included from other files */
   waiveForSteps(waivers: readonly Waiver[], steps: readonly StepBase[]): void {
-    const sources = steps.flatMap((step) => this.context.written.get(step) ?? []);
-    this.#waive(waivers, sources.flatMap(placesIn));
-  }
-
-  #waive(waivers: readonly Waiver[], covers: readonly Span[]): void {
-    this.context.waivers.push(...waivers.map((waiver) => ({ ...waiver, covers })));
+    this.context.stepWaivers.push(...waivers.map((waiver) => ({ waiver, steps })));
   }
 
   absent(name: string): Text | undefined {

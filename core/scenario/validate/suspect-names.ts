@@ -3,7 +3,7 @@
  * Any other name may be a real one that Quorate does not know, so the run goes ahead, but cannot pass.
  *
  * The same name in a configuration file is a fact about the cluster, and only gets a warning. The cluster's `without`
- * turns off that warning, and with it both the error and the doubt.
+ * turns off that warning and the error, and waives the doubt.
  */
 
 import { messageAt } from '../../base/errors/message.ts';
@@ -11,12 +11,14 @@ import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { Problem } from '../../plugin/values/source.ts';
 import type { LocatedNote } from '../../result/note.ts';
 import { notesOn } from '../../rules/judge.ts';
+import type { Waiver } from '../../rules/waiver.ts';
 import { allSteps, type ClusterModel, type Step } from '../model.ts';
 
 interface CheckedCluster {
   readonly model: ClusterModel;
   readonly warnings: readonly Problem[];
-  readonly without: ReadonlySet<string>;
+  readonly waivedWarnings: readonly Problem[];
+  readonly waivers: readonly Waiver[];
 }
 
 export function rejectTypos(warnings: readonly Problem[], sink: ProblemSink): void {
@@ -30,7 +32,7 @@ export function rejectTypos(warnings: readonly Problem[], sink: ProblemSink): vo
 
 /** Rejects the typos of `configure` steps, and returns the notes on all other unknown names. */
 export function judgeSuspectNames(
-  { model, warnings, without }: CheckedCluster,
+  { model, warnings, waivedWarnings, waivers }: CheckedCluster,
   steps: readonly Step[],
   sink: ProblemSink,
 ): LocatedNote[] {
@@ -41,12 +43,21 @@ export function judgeSuspectNames(
     );
   const ofSteps = allSteps(steps)
     .flatMap((step) => (step.verb === 'configure' ? step.warnings : []))
-    .filter(({ code, suspect }) => suspect && !without.has(code) && !isInFiles(suspect.name));
-  rejectTypos(ofSteps, sink);
-
-  return [...warnings, ...ofSteps].flatMap(({ suspect, at }) =>
-    suspect
-      ? notesOn({ kind: 'properties-ignored', features: [suspect] }, { title: 'conf', at })
-      : [],
+    .filter(({ suspect }) => suspect && !isInFiles(suspect.name));
+  const waiverOf = ({ code }: Problem) => waivers.find((waiver) => waiver.code === code);
+  rejectTypos(
+    ofSteps.filter((warning) => !waiverOf(warning)),
+    sink,
   );
+
+  return [...warnings, ...waivedWarnings, ...ofSteps].flatMap((warning) => {
+    const { suspect, at } = warning;
+    if (!suspect) return [];
+    const waiver = waiverOf(warning);
+    const notes = notesOn(
+      { kind: 'properties-ignored', features: [suspect] },
+      { title: 'conf', at },
+    );
+    return waiver ? notes.map((note) => ({ ...note, waiver })) : notes;
+  });
 }

@@ -6,7 +6,7 @@ import type { Registry } from '../../plugin/loading/registry.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
 import { type ProblemSink, report, warning } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
-import { RULES, WARNINGS_AND_NOTES } from '../../rules/catalogue.ts';
+import { WARNINGS_AND_NOTES } from '../../rules/catalogue.ts';
 import type { Waiver } from '../../rules/waiver.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
@@ -17,7 +17,7 @@ import { entryOf, expandNamePattern, readExemptions } from './shape.ts';
 export class Warnings implements ConfReporter {
   /** The warnings that the cluster disables. */
   readonly without: Set<string>;
-  /** Those of them that are notes. */
+  /** The same, with their reasons. */
   readonly waivers: readonly Waiver[];
   /** The collected warnings, keyed by location and text so that a file shared by several hosts warns only once. */
   readonly #found = new Map<string, Problem>();
@@ -29,7 +29,7 @@ export class Warnings implements ConfReporter {
   ) {
     const entries = this.#readWithout();
     this.without = new Set(entries.map(({ code }) => code));
-    this.waivers = entries.filter(({ code }) => Object.hasOwn(RULES, code));
+    this.waivers = entries;
   }
 
   get found(): readonly Problem[] {

@@ -135,7 +135,7 @@ export class CheckRun {
         definition,
         world: pluginView,
         options,
-        newFromUs: needNewLines.includes(leaf) ? world.linesFromUs : undefined,
+        newFromUs: needNewLines.includes(leaf) ? world.newFromUs : undefined,
         probes: [],
         openProbes: [],
         reads,

@@ -5,11 +5,12 @@ import type { Check, Leaf } from '../../scenario/step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepView } from '../view/step-view.ts';
 
-/** The time of the timeline's last fault step. Faults in a row count as one. */
+/** When the timeline's last fault began, or its last command that has stopped or paused a daemon. Faults in a row count as one. */
 export function lastFaultUs({ faultState, timeline, startedAt }: RunContext): number | undefined {
-  const times = [...faultState.injected.values()]
-    .map(({ injectedUs }) => injectedUs)
-    .filter((timeUs) => timeUs >= startedAt);
+  const ofFaults = faultState.injected.values().map(({ injectedUs }) => injectedUs);
+  const times = [...ofFaults, ...faultState.disruptiveCommandsUs]
+    .filter((timeUs) => timeUs >= startedAt)
+    .sort((a, b) => a - b);
   return times.findLast((timeUs, at) => at === 0 || timeUs > times[at - 1]! + timeline.roundTripUs);
 }
 
@@ -19,7 +20,7 @@ export function leavesNeedingNewLines(
   world: StepView,
   isNegated = false,
 ): Leaf[] {
-  if (world.linesFromUs === undefined) return [];
+  if (world.newFromUs === undefined) return [];
 
   return checks.flatMap((check) => {
     if (check.kind !== 'check')

@@ -122,7 +122,7 @@ export class StepSignals implements RunObserver {
 
     if (throughout !== undefined) world.measuring = 'so far';
     world.windowStart = this.firstEventTime(step, names, since);
-    world.linesFromUs = since === undefined ? lastFaultUs(context) : world.windowStart;
+    world.newFromUs = since === undefined ? lastFaultUs(context) : world.windowStart;
 
     const run = new CheckRun(context, checks, world, { isMonitored: throughout !== undefined });
     const attempts = new Attempts('looked');

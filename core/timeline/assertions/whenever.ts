@@ -9,7 +9,7 @@ import { messageAt, msg } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
 import type { Whenever } from '../../scenario/step-parts.ts';
-import { formatSeconds } from '../../simulator/kernel/time.ts';
+import { formatSeconds, SECOND } from '../../simulator/kernel/time.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import { windowFrom } from '../temporal/within.ts';
@@ -18,8 +18,11 @@ import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import { describeMiss } from './missed-window.ts';
+import { lastFaultUs } from './new-lines.ts';
 import { observeDoubts, observeMonitored } from './signal-observations.ts';
 import { SignalRecording } from './signal-recording.ts';
+
+const ANNOUNCEMENT_US = 1 * SECOND;
 
 export type MonitorContext = RunContext & {
   readonly hooks: TimelineHooks;
@@ -37,6 +40,8 @@ export class WheneverMonitor {
   private holdsOn: readonly string[] | undefined;
   private verdict: Verdict<Truth> | undefined;
 
+  private lastTriggerUs = Number.NEGATIVE_INFINITY;
+
   /** `group` is the path of the group that has the rule. @throws SelectionError */
   constructor(
     private readonly context: MonitorContext,
@@ -48,7 +53,7 @@ export class WheneverMonitor {
     this.label = context.randomLabels.of(rule, 'whenever', group);
     this.world = context.stepView({ names }, this.label, timeline.now);
     this.world.measuring = 'so far';
-    this.world.linesFromUs = timeline.now;
+    this.world.newFromUs = timeline.now;
 
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new SignalRecording(timeline, run, {
@@ -118,7 +123,10 @@ export class WheneverMonitor {
       `${this.label}/${this.answers.length}`,
       time,
     );
-    world.linesFromUs = time;
+    // A daemon logs a change just before it shows, so the line that announces the trigger may answer it.
+    const announcedUs = Math.max(time - ANNOUNCEMENT_US, lastFaultUs(context) ?? context.startedAt);
+    world.newFromUs = Math.min(time, Math.max(announcedUs, this.lastTriggerUs + 1));
+    this.lastTriggerUs = time;
 
     // Hosts that change at the same instant report one after another. An answer must hold after all of them.
     await timeline.sleepUntil(timeline.now + 1);

@@ -14,7 +14,7 @@ import { type FaultDefinition, faultLasts } from '../../plugin/declarations/defi
 import { withHostsResolved } from '../../plugin/matchers/host-matcher.ts';
 import { bindMatchers } from '../../plugin/matchers/verdict.ts';
 import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
-import type { SentCommand } from '../../scenario/fault-effects.ts';
+import { harmsOnlyWhileActive, type SentCommand } from '../../scenario/fault-effects.ts';
 import type { Step } from '../../scenario/model.ts';
 import type { HostCommand } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
@@ -30,6 +30,7 @@ import { affectedHosts } from '../view/affected-hosts.ts';
 import type { ActiveFault } from '../view/fault-state.ts';
 import { HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
+import { INSTANT_US } from '../watch/durations.ts';
 import { failOnHungStart } from './hanging.ts';
 import { checkMissedEffects, observeWriteTrigger } from './missed-effects.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
@@ -80,7 +81,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   const isLasting = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
-  const fault: FaultInstance = { id, handle, end };
+  const fault: FaultInstance = { id, handle, end, sent };
   if (isLasting) handle.heal = () => healFault(running, fault);
 
   if (step.armed) {
@@ -109,10 +110,14 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
 
 function healFault(
   { context, step }: RunningStep<'fault'>,
-  { id, handle, end }: FaultInstance,
+  { id, handle, end, sent }: FaultInstance,
 ): void {
   const { timeline } = context;
   if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
+
+  const isBrief = handle.beganAt !== undefined && timeline.now - handle.beganAt < INSTANT_US;
+  if (isBrief && step.lasts === undefined && harmsOnlyWhileActive(sent))
+    context.observe({ kind: 'fault-healed-at-once', fault: step.fault }, step);
 
   handle.endedAt = timeline.now;
   context.faultState.active.delete(id);
@@ -220,6 +225,8 @@ function faultTitle({ title, subject = title, messages }: Step<'fault'>): Text {
 interface FaultInstance {
   readonly id: string;
   readonly handle: StepHandle;
+  /** The messages that the fault has sent itself, so none if a trigger has fired it. */
+  readonly sent: readonly SentCommand[];
   /** Calls the plugin's `end`, without the bookkeeping of `handle.heal`. */
   end(): void;
 }

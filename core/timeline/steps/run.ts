@@ -36,6 +36,8 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
   // Filled in now, since the step's own captures may bind the same names.
   const line = fillCommand(running);
   const results: CommandResult[] = [];
+  const beganUs = context.timeline.now;
+  const daemonsBefore = runningDaemons(context);
   try {
     if (step.atOnce) await Promise.all(runs.map((run) => runInTurn(running, [run], results)));
     else await runInTurn(running, runs, results);
@@ -43,6 +45,9 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
     if (error instanceof StepFailure) error.commands = results;
     throw error;
   }
+
+  if (!daemonsBefore.isSubsetOf(runningDaemons(context)))
+    context.faultState.disruptiveCommandsUs.push(beganUs);
 
   const lastRun = runs.find(({ host }) => host === results.at(-1)?.host);
   if (lastRun)
@@ -57,6 +62,15 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
   const mismatchedUs = runs.map(({ retries }) => retries.lastMismatchUs).findLast(Boolean);
   const repeatable = repeatableCommand(running, line, passedCommands, mismatchedUs);
   return { commands: results, ...(repeatable && { repeatable }), ...heldAt(running, endedAt) };
+}
+
+function runningDaemons({ scenario, view }: RunningStep<'run'>['context']): Set<string> {
+  const daemons = scenario.cluster.hosts.flatMap(({ name, roles }) =>
+    roles.flatMap((role) => view.running(role, name)),
+  );
+  return new Set(
+    daemons.filter(({ stopped }) => !stopped).map(({ host, pid }) => `${host} ${pid}`),
+  );
 }
 
 /** Finishes one host after another. With an earliest time the hosts take turns, since each must be observed. */

@@ -61,6 +61,8 @@ export interface MeasureWindow {
   readonly outside?: string | undefined;
   readonly since?: string | undefined;
   readonly measuring?: Measuring;
+  /** The time of the last fault, if the check follows one. */
+  readonly newFromUs?: number | undefined;
   /** If set, this reading is not recorded as the checked value that the report shows. */
   readonly isQuiet?: boolean;
 }
@@ -124,8 +126,8 @@ export class StepView implements CheckWorld, SelectorContext {
   measuring: Measuring = 'once';
   /** If set, resolving a selector leaves no event in the trace. */
   isQuiet = false;
-  /** If set, a `log` check that demands a line counts only those from this time on. */
-  linesFromUs: number | undefined;
+  /** If set, older log lines do not satisfy a check, and older operations alone leave it in doubt. */
+  newFromUs: number | undefined;
   /**
    * An object, so that the views from `forPlugin` share it. Events before `countsFrom` never count, even with `since`.
    */
@@ -154,7 +156,7 @@ export class StepView implements CheckWorld, SelectorContext {
   copy(): StepView {
     const copy = new StepView(this.sources, this.names.branch(), this.label, this.since);
     Object.assign(copy.window, this.window);
-    copy.linesFromUs = this.linesFromUs;
+    copy.newFromUs = this.newFromUs;
     for (const [selector, hosts] of this.resolved) copy.resolved.set(selector, hosts);
     for (const [selector, processes] of this.targeted) copy.targeted.set(selector, processes);
     return copy;
@@ -546,7 +548,7 @@ export class StepView implements CheckWorld, SelectorContext {
     const measuring = this.tracker.compared(() => this.measuring);
     const { found, changesWithTime } = this.sources.measure(
       name,
-      { ...within, measuring, isQuiet: this.isQuiet },
+      { ...within, measuring, isQuiet: this.isQuiet, newFromUs: this.newFromUs },
       this.names,
     );
     if (changesWithTime) this.readClock();

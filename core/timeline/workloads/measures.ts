@@ -95,7 +95,18 @@ export class Measures {
     const word = PART_WORDS.find((candidate) => within[candidate] !== undefined);
     const part = word && `${word} ${within[word]}`;
     if (!within.isQuiet) this.lastChecked.set(`${measure} ${part}`, { measure, part, measurement });
-    return { found: measurement, changesWithTime: this.changesWithTime(measure, filter) };
+
+    const { newFromUs } = within;
+    const found =
+      filter || newFromUs === undefined
+        ? measurement
+        : { ...measurement, isOld: () => this.isZeroSince(measure, newFromUs) };
+    return { found, changesWithTime: this.changesWithTime(measure, filter) };
+  }
+
+  private isZeroSince(measure: string, fromUs: number): boolean {
+    const measurement = this.read(measure, periodSince(fromUs));
+    return 'missing' in measurement || measurement.value === 0;
   }
 
   private changesWithTime(name: string, filter: PeriodFilter | undefined): boolean {
@@ -224,10 +235,7 @@ function periodsOf(
   const timeOf = (read: () => number | undefined) =>
     tracker.compared(read) ?? Number.POSITIVE_INFINITY;
 
-  if (since !== undefined) {
-    const from = timeOf(() => names.timeOf(since));
-    return { counted: 'inside', periods: (whole) => clip(whole, from, whole.to) };
-  }
+  if (since !== undefined) return periodSince(timeOf(() => names.timeOf(since)));
 
   const handle = during ?? outside;
   if (handle === undefined) return undefined;
@@ -243,6 +251,10 @@ function periodsOf(
     counted: 'inside',
     periods: (whole) => [...clip(whole, whole.from, from), ...clip(whole, to, whole.to)],
   };
+}
+
+function periodSince(fromUs: number): PeriodFilter {
+  return { counted: 'inside', periods: (whole) => clip(whole, fromUs, whole.to) };
 }
 
 function clip(whole: Period, start: number, end: number): readonly Period[] {

@@ -23,8 +23,9 @@ import { verdictWithReleases } from '../../../report/summary/release-remarks.ts'
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import { loadProject } from '../../import/load-project.ts';
+import { notesOf } from '../../trials/diagnostic.ts';
 import { describeOtherHarm, otherHarmChecks, otherHarmsSection } from '../../trials/report.ts';
-import { EXPLORATION_SCHEMA, type Exploration, type StormFinding } from '../exploration.ts';
+import { EXPLORATION_SCHEMA, type Exploration, type StormFinding, WAIVED } from '../exploration.ts';
 import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
 import { coverageBlocks } from './coverage-blocks.ts';
@@ -215,6 +216,7 @@ function verdictOf(exploration: Exploration): string {
   const { findings, storms, interrupted, untested, wallTimeMs } = exploration;
   const unaccepted = findings.filter(({ accepted }) => accepted === undefined);
   const acceptedCount = findings.length - unaccepted.length;
+  const waivedCount = notesOf(exploration).filter(({ code }) => code === WAIVED).length;
   const harm = exploration.otherHarms?.find(({ fails }) => fails);
   const clauses = [
     harm && describeOtherHarm(harm),
@@ -223,6 +225,7 @@ function verdictOf(exploration: Exploration): string {
     untested?.replace(/\.$/, ''),
     describeFindingCount(unaccepted, storms),
     acceptedCount > 0 && `${pluralize(acceptedCount, 'cause')} accepted`,
+    waivedCount > 0 && `${waivedCount} waived`,
     exploration.skipsOpening && 'the opening was skipped',
     describeUnfinishedOpening(exploration) ?? describeIncompleteCases(exploration),
   ];

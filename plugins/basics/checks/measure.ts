@@ -125,6 +125,9 @@ function doubtAbout(
   const restsOnReads = measured.hasOnlyReads && world.test(is, 0) !== holds;
   if (restsOnReads && isPeriodLimited)
     return doubtOf('unknown', { kind: 'counted-only-reads', measure });
+
+  if (holds === true && isWorkSoFar(measure, is) && measured.isOld?.())
+    return doubtOf('unknown', { kind: 'counted-only-old-work', measure });
   return undefined;
 }
 

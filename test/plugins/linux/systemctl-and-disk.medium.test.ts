@@ -12,5 +12,5 @@ test('a disk fault for a directory that does not exist is an error', async () =>
     'test/fixtures/changes/no-directory.yaml',
   ]);
   expect(stdout + stderr).toContain('`/dta` does not exist on m1');
-  expect(code).toBe(3);
+  expect(code).toBe(2);
 });

@@ -39,7 +39,7 @@ export interface NotModelled {
   readonly isMinor?: boolean;
   /**
    * True if the difference cannot explain a failure: the command still did its job, or the real software is only
-   * stricter, slower or more random. A failed run then stays FAIL, and `grade` asks for no review.
+   * stricter, slower or more random. `grade` asks for no review because of it.
    */
   readonly isLenient?: boolean;
 }

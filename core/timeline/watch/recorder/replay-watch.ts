@@ -175,7 +175,7 @@ export class ReplayWatch implements RunObserver {
     const since = step.verb === 'expect' ? step.within?.since : undefined;
     const world = context.stepView({ names: names.branch() }, 'watch', startedAt);
     world.windowStart = (since === undefined ? undefined : names.timeOf(since)) ?? startedAt;
-    world.linesFromUs = since === undefined ? lastFaultUs(context) : world.windowStart;
+    world.newFromUs = since === undefined ? lastFaultUs(context) : world.windowStart;
     return world;
   }
 

@@ -137,3 +137,66 @@ timeline:
   expect((await quorate(['run', 's.yaml:3'], {}, folder)).code).toBe(0);
   expect((await run()).stdout).toContain('run s.yaml --seed 1');
 });
+
+test('a waiver on one use of a file does not cover another', async () => {
+  const use = (waiver = '') => `{ use: ./query.yaml, ${waiver} }`;
+  const verdictOf = async (...steps: string[]) => {
+    const { root } = tempProject({
+      'query.yaml': 'steps: [{ host: m1, run: psql || echo none, expect: none }]',
+      's.yaml': scenario(`[${steps.join(', ')}]`),
+    });
+    return (await play('s.yaml', { folder: root })).verdict;
+  };
+
+  expect(await verdictOf(use(WAIVER), use())).toBe('unknown');
+  expect(await verdictOf(use(WAIVER), use(WAIVER))).toBe('pass');
+});
+
+test.each([
+  ['run: sleep 30', 'unknown'],
+  ['run: false || true', 'unknown'],
+  ['run: hostname, exit: any', 'unknown'],
+  ['run: hostname, exit: any, expect: m1', 'pass'],
+  ['run: hostname', 'pass'],
+])('a scenario whose only check is `%s` gives %s', async (step, verdict) => {
+  const { folder } = project(scenario(`[{ host: m1, ${step} }]`));
+  expect((await play('s.yaml', { folder })).verdict).toBe(verdict);
+});
+
+describe('on an ensemble', () => {
+  const ZK = 'QuorumPeerMain';
+  const logs = (host: string, contains: string) => ({ log: ZK, host, contains });
+
+  test.each(['zkServer.sh stop', 'pkill -9 java'])(
+    'an old log line does not satisfy a check after `%s`',
+    async (run) => {
+      const timeline = [{ host: 'm1', run }, { expect: logs('m1', 'FOLLOWING') }];
+      expect((await play({ cluster: 'quorate/zookeeper', timeline })).verdict).toBe('fail');
+    },
+  );
+
+  test('the line that announces a change answers its `whenever`', async () => {
+    const when = { role: ZK, host: 'm3', is: 'leader' };
+    const whenever = { when, then: logs('m3', 'LEADING'), within: '5s' };
+    const timeline = [{ fault: 'kill', process: ZK, host: 'm2' }, { wait: '10s' }];
+    (await play({ cluster: 'quorate/zookeeper', whenever, timeline })).expectPassed();
+  });
+
+  test('an unrelated caveat does not soften a failure', async () => {
+    const timeline = [
+      { host: 'm1', run: 'mountpoint /tmp || true' },
+      { expect: { count: ZK, is: 0 } },
+    ];
+    expect((await play({ cluster: 'quorate/zookeeper', timeline })).verdict).toBe('fail');
+  });
+
+  test('a misspelt property that is let through counts as waived', async () => {
+    const cluster = {
+      extends: 'quorate/zookeeper',
+      conf: { 'zoo.cfg': { syncLimt: 1 } },
+      without: { warning: 'conf/unknown-key', because: 'production has it' },
+    };
+    const { result } = await play({ cluster, timeline: [{ expect: { cluster: 'led' } }] });
+    expect(result).toMatchObject({ passed: true, waived: [{ because: 'production has it' }] });
+  });
+});

@@ -15,14 +15,14 @@ const OF_3_4 = 'dfs.client.pipeline.recovery.max-retries';
 async function warningsOf(software: string, site: string, key: string): Promise<string> {
   const cluster = `{ extends: quorate/full-stack-defaults, software: { ${software} }, conf: { ${site}-site.xml: { ${key}: 7000 } } }`;
   const texts = new Map([['a.yaml', `cluster: ${cluster}\ntimeline: [{ wait: 1s }]\n`]]);
-  const { warnings } = await loadScenarios(['a.yaml'], { texts });
-  const ofKeys = warnings.filter(({ code }) => code.startsWith('conf/'));
+  const { warnings, problems } = await loadScenarios(['a.yaml'], { texts });
+  const ofKeys = [...problems, ...warnings.filter(({ code }) => code.startsWith('conf/'))];
   return ofKeys.map(({ code, hint }) => `${code}: ${hint}`).join('\n');
 }
 
 test.each([
   ['hadoop: 3.4.1', 'hdfs', OF_3_4, /^conf\/not-modelled/],
-  ['hadoop: 3.4.1', 'hdfs', OF_3_4.replace('pipeline', 'pipline'), /^conf\/unknown-key.*pipeline/],
+  ['hadoop: 3.4.1', 'hdfs', OF_3_4.replace('pipeline', 'pipline'), /^cluster\/misspelt.*pipeline/],
   ['', 'hdfs', OF_3_4, /^conf\/unknown-key: It is a property of Hadoop `3.4` and `3.5`/],
   ['hbase: 2.6.4-hadoop3', 'hbase', OF_3_4, /^conf\/not-modelled/],
   ['hbase: 2.6.4', 'hbase', 'hbase.server.netty.tls.enabled', /^conf\/not-modelled/],

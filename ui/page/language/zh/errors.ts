@@ -543,7 +543,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/held-before-fault': [
     '它在故障或命令之前就已成立，此后也一直成立，所以 `within` 什么也不能证明',
-    '请检查会被故障打破的条件，例如 `{ count: leader Role, except: old, is: 1 }`。如果它必须一直成立，请用 `for` 代替 `within`，时间要长于集群的超时时间。',
+    '如果它必须一直成立，请用 `for` 代替 `within`，时间要长于集群的超时。如果它期待变化，请让故障针对它所检查的对象，或用 `since` 只统计新的内容。',
   ],
   'check/too-soon': [
     '它在故障之前就已成立，而检查时还没有谁能察觉故障',
@@ -573,6 +573,14 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   'check/result-changed': [
     '命令给出了预期的结果，但在 {time} 后重复执行时不再如此：{saw}',
     '要查看原因，请先 `wait` 这么久，再重复这一步。如果这一变化符合预期，请以一个期待它的步骤结束时间线。',
+  ],
+  'check/old-work': [
+    '`{measure}` 只统计到了最后一次故障之前的操作',
+    '请用 `as` 给故障命名，并加上带该名字的 `since`。如果要检查之前的操作，请把检查移到故障之前。',
+  ],
+  'check/healed-at-once': [
+    '故障 `{fault}` 还没来得及产生影响就被解除了',
+    '请在 `heal` 之前加上 `wait`，时长等于需要承受的中断时间。',
   ],
   'check/only-reads': [
     '`{measure}` 只统计到了读操作，因此不能说明 `{workload}` 可以写入',
@@ -708,7 +716,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/goal-already-met': [
     '这个目标在修复之前就已达成，空答案也能得分',
-    '请检查会被故障打破的条件。如果只是要求答案不破坏它，请用 `keep` 代替 `goal`。',
+    '如果它必须一直成立，请用 `for` 代替 `within`，时间要长于集群的超时。如果它期待变化，请让故障针对它所检查的对象，或用 `since` 只统计新的内容。',
   ],
   'check/held-only-at-first': [
     '它只在 `since` 打开时间窗口时成立，本步骤开始后不再成立',
@@ -772,7 +780,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '如果你的修复去掉了这一步所需的调用或状态，这是正常的。否则请更新这一步，或重新探索。',
   ],
   'check/cannot-match': ['`{field}: {value}` 永远不会匹配', '请使用该字段可能取到的值。'],
-  'check/matches-everything': ['这个匹配器接受任何值', '请写出期望的内容，或去掉这个匹配器。'],
+  'check/matches-everything': ['这个匹配器接受任何值', '请写出期望的内容，或删除这项检查。'],
   'check/job-failed': [
     '{application} 的状态是 `FINISHED`，但最终结果是 `{status}`',
     '请写 `status: SUCCEEDED` 或 `status: FAILED`。`is` 只检查状态。',
@@ -831,7 +839,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/nothing-torn': [
     '`torn` 没有撕裂任何写入，因为{why}',
-    '请用 `before: { call: fsync }` 在向非空文件追加记录后断电，且记录的大小不能是 512 的约数。',
+    '请在断电期间运行会写入的负载，或去掉 `torn`。只有向非空文件追加、且大小不是 512 的约数的写入才会被撕裂。',
   ],
   'check/same-restart-times': [
     '每个种子重启 {roles} 的耗时都差不多，因此过短的等待可能不会被发现',

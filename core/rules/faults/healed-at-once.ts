@@ -1,0 +1,42 @@
+/** A link fault or a pause does harm only while it lasts, so one that is healed in the next instant has tested nothing. */
+
+import type { Example, Rule } from '../rule.ts';
+
+declare module '../../base/observation.ts' {
+  interface Observations {
+    'fault-healed-at-once': { fault: string };
+  }
+}
+
+export const healedAtOnce: Rule = {
+  code: 'check/healed-at-once',
+  effect: 'doubts',
+  message: 'the fault `{fault}` was healed before it could have any effect',
+  hint: 'Put a `wait` before `heal` that is as long as the outage to be survived.',
+  judge: {
+    'fault-healed-at-once': ({ fault }) => ({ facts: { fault } }),
+  },
+};
+
+export function examples(): Example[] {
+  const healedAfter = (...steps: string[]) => `timeline: [${steps.join(', ')}, { heal: all }]`;
+  const partition = '{ fault: partition, between: [m1, rest] }';
+  return [
+    {
+      shows: '`heal` follows a partition directly',
+      scenario: healedAfter(partition),
+      gives: { says: '`partition` was healed before' },
+    },
+    {
+      shows: 'it follows a pause',
+      scenario: healedAfter('{ fault: pause, process: leader QuorumPeerMain }'),
+      gives: { says: '`pause` was healed before' },
+    },
+    { shows: 'time passes', scenario: healedAfter(partition, '{ wait: 1s }'), gives: 'nothing' },
+    {
+      shows: 'a power failure kills at once',
+      scenario: healedAfter('{ fault: power-off, host: m1 }'),
+      gives: 'nothing',
+    },
+  ];
+}
