@@ -33,6 +33,15 @@ export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioRep
   return failure && failure.exit > 1 ? 'broken' : 'failed';
 }
 
+/** One character for a run in a list or table. */
+export function outcomeMark({
+  passed,
+  failure,
+}: Pick<ScenarioReport, 'passed' | 'failure'>): string {
+  if (passed) return '✓';
+  return failure?.isUnknown ? '?' : '✗';
+}
+
 /** @param remarks qualify the word, as in `PASS, 1 waived` */
 export function outcomeBadge(
   outcome: RunStatus,

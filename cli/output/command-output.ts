@@ -4,7 +4,7 @@ import { compact } from '../../core/base/util/lists.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
 import { formatError } from '../../report/error.ts';
 import { USAGE_EXIT } from '../../report/exit-code.ts';
-import { outcomeBadge } from '../../report/outcome.ts';
+import { outcomeBadge, outcomeOf, type RunStatus } from '../../report/outcome.ts';
 import { formatProblems, type ProblemOptions } from '../../report/problems.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { ReportedError, RunSummary } from '../../report/reporter.ts';
@@ -60,17 +60,25 @@ export class CommandOutput {
   /** For a command whose reports all go to files, and which would otherwise print nothing. */
   verdict(summary: RunSummary, files: readonly string[]): void {
     const { errorStyle: style } = this;
-    const outcome = summary.interrupted ? 'interrupted' : summary.passed ? 'passed' : 'failed';
     const counts = formatOutcomeCounts(summary, style).join(', ');
     const facts = compact([
       counts,
       ...formatReleaseRemarks(summary.scenarios),
       `see ${files.join(', ')}`,
     ]).join('; ');
-    this.printToStderr([`${outcomeBadge(outcome, style)} ${facts}`]);
+    this.printToStderr([`${outcomeBadge(outcomeOfAll(summary), style)} ${facts}`]);
   }
 
   private printToStderr(lines: readonly string[]): void {
     if (lines.length > 0) process.stderr.write(fittedText(lines, process.stderr));
   }
+}
+
+function outcomeOfAll({ interrupted, passed, scenarios }: RunSummary): RunStatus {
+  if (interrupted) return 'interrupted';
+  if (passed) return 'passed';
+  const others = scenarios.filter((run) => !run.passed).map(outcomeOf);
+  return others.length > 0 && others.every((outcome) => outcome === 'unknown')
+    ? 'unknown'
+    : 'failed';
 }

@@ -1,6 +1,7 @@
 /** The table at the end of a matrix, for the terminal. */
 
 import { english } from '../../core/base/errors/message.ts';
+import { outcomeMark } from '../outcome.ts';
 import { sanitizeLine } from '../text/clean.ts';
 import type { Style } from '../text/style.ts';
 import { formatTable } from '../text/width.ts';
@@ -26,7 +27,7 @@ export function formatMatrixTable(
       ...names.map((name) => sanitizeLine(english(texts.get(name)!(row)))),
     ]);
     const [head = '', ...lines] = formatTable([[heading, ...names], ...body], true);
-    const marks = rows.map(({ run }) => (run.passed ? style.green('✓') : style.red('✗')));
+    const marks = rows.map(({ run }) => (run.passed ? style.green : style.red)(outcomeMark(run)));
     return [`     ${style.dim(head)}`, ...lines.map((line, at) => `   ${marks[at]} ${line}`)];
   };
 

@@ -10,7 +10,7 @@ import { describeSeed } from '../../core/scenario/uptime.ts';
 import { drawChart } from '../chart/chart-svg.ts';
 import { withFailureMarks } from '../chart/failure-marks.ts';
 import { drawHistorySvg } from '../chart/history-svg.ts';
-import { outcomeOf, type RunStatus, testCaseName } from '../outcome.ts';
+import { outcomeMark, outcomeOf, type RunStatus, testCaseName } from '../outcome.ts';
 import { formatProblems } from '../problems.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import { prettyReporter } from '../reporters/pretty.ts';
@@ -158,8 +158,8 @@ async function prettyText(
 
 function formatRunList(reports: readonly ScenarioReport[]): string[] {
   const rows = reports.slice(0, MAX_LISTED).map((report) => {
-    const { passed, skipped, name, file, line } = report;
-    const mark = passed ? '✓' : '✗';
+    const { skipped, name, file, line } = report;
+    const mark = outcomeMark(report);
     const bugs = knownBugsOfPass(report).map((bug) => `(known bug: ${bug.name})`);
     return [
       skipped === undefined ? mark : 'skipped',

@@ -19,7 +19,7 @@ export const healedAtOnce: Rule = {
 };
 
 export function examples(): Example[] {
-  const healedAfter = (...steps: string[]) => `timeline: [${steps.join(', ')}, { heal: all }]`;
+  const healedAfter = (...steps: string[]) => `timeline: [${steps.join(', ')}, { heal: all }]\n`;
   const partition = '{ fault: partition, between: [m1, rest] }';
   return [
     {

@@ -88,6 +88,7 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
 function verdictOf({ result, doubt }: SummaryFacts): Pick<ReportDocument, 'status' | 'verdict'> {
   if (result.interrupted) return { status: 'unknown', verdict: 'interrupted' };
   if (doubt !== undefined) return { status: 'unknown', verdict: 'inconclusive' };
+  if (result.failure?.isUnknown) return { status: 'unknown', verdict: 'not proved' };
   if (!result.passed) return { status: 'fail', verdict: 'failed' };
   return { status: 'pass', verdict: result.expectedFailure ? 'failed as expected' : 'passed' };
 }

@@ -71,10 +71,10 @@ describe('a project', () => {
     expect(files()).toEqual([]);
   });
 
-  test('is strict, unless the folder already has a configuration file', async () => {
+  test('gets a configuration file, unless the folder already has one', async () => {
     await here('init');
     expect((await here('run', '--print-config')).stdout).toMatch(
-      /strict +true +quorate\.config\.yaml/,
+      /executor +inline +quorate\.config\.yaml/,
     );
     mkdirSync(join(folder, 'own'));
     writeFileSync(join(folder, 'own', '.quoraterc'), 'bail: true\n');

@@ -133,7 +133,7 @@ test('the note names every member of the program that has exited', async () => {
 /** Those that fail a strict run. */
 const exitNotes = ({ vacuous }: ScenarioResult) =>
   vacuous
-    .filter(({ code, isMinor }) => code === 'check/member-exited' && !isMinor)
+    .filter(({ code, effect }) => code === 'check/member-exited' && effect !== 'informs')
     .map(({ why }) => why);
 
 test.each([

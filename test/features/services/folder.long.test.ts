@@ -32,7 +32,15 @@ async function runKept(prelude: string, ...flags: string[]) {
   const scenario = { name: '<b>bold</b>', params, cluster, timeline: NOTED_TIMELINE };
   const root = project({ 'test.yaml': JSON.stringify(scenario) });
 
-  const args = ['run', 'test.yaml', '--allow-commands', '--keep-logs', 'logs', ...flags];
+  const args = [
+    'run',
+    'test.yaml',
+    '--allow-commands',
+    '--keep-logs',
+    'logs',
+    '--no-strict',
+    ...flags,
+  ];
   return {
     ...(await quorate(args, { TZ: 'Asia/Kolkata' }, root)),
     root,
@@ -52,8 +60,8 @@ test('a run that a note fails keeps its reason, faults, commands and data, but n
   expect(stdout).toContain('logs/test');
 
   const summary = read('README.md');
-  expect(summary).toContain('\\<b\\>bold\\</b\\>: failed');
-  expect(summary).toContain('strict rule check/');
+  expect(summary).toContain('\\<b\\>bold\\</b\\>: not proved');
+  expect(summary).toContain('check/real-disk');
   expect(summary).toContain('UTC+05:30');
   expect(summary).toMatch(/\n[\d:.]{12} to [\d:.]{12}: killed Member on s1 with SIGKILL\n/);
   expect(summary).toContain('echo s1 is up');
@@ -112,7 +120,7 @@ test('the summary lists commands among the faults, and the directory has the mas
     'cluster.yaml': JSON.stringify({ programs, hosts: { s1: { roles: 'Member' } } }),
     'tests/wipe.yaml': JSON.stringify({ cluster: '../cluster.yaml', timeline }),
   });
-  const args = ['run', 'wipe.yaml', '--allow-commands', '--keep-logs', '../logs'];
+  const args = ['run', 'wipe.yaml', '--allow-commands', '--keep-logs', '../logs', '--no-strict'];
   const { code, stdout } = await quorate(args, {}, join(root, 'tests'));
   expect(code, stdout).toBe(0);
 

@@ -68,7 +68,7 @@ function runWithVersion(version: object) {
   const scenario = { cluster: { programs: { Member }, hosts: ONE }, timeline: [{ wait: '1ms' }] };
   const project = tempProject({ 'test.yaml': JSON.stringify(scenario) });
   return project
-    .run('run --allow-commands --keep-logs logs')
+    .run('run --allow-commands --keep-logs logs --no-strict')
     .then((ended) => ({ ...ended, ...project }));
 }
 

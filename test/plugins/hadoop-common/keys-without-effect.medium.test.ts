@@ -14,6 +14,8 @@ import { play } from '../../support/play.ts';
 
 const SITES = [CORE_SITE, HDFS_SITE, YARN_SITE, CAPACITY_SCHEDULER, MAPRED_SITE, HBASE_SITE];
 
+const keysOfOtherReleases = ({ releaseKeys }) => JSON.stringify(releaseKeys).split('"');
+
 /** The notes of a DataNode that starts with these keys. */
 async function notesFor(keys: Readonly<Record<string, unknown>>, run = 'true') {
   const conf = { 'core-site.xml': { 'fs.defaultFS': 'hdfs://m1:9000' }, 'hdfs-site.xml': keys };
@@ -27,7 +29,7 @@ async function notesFor(keys: Readonly<Record<string, unknown>>, run = 'true') {
 }
 
 test('each pattern of harmless keys matches a key of a release', () => {
-  const names = SITES.flatMap((site) => site.names);
+  const names = SITES.flatMap((site) => [...site.names, ...keysOfOtherReleases(site)]);
   const isUnused = (pattern: string) => {
     const matcher = new RegExp(`^${pattern.replaceAll('*', '.*')}$`);
     return !names.some((name) => matcher.test(name));

@@ -37,7 +37,7 @@ async function watchDuring(line: string) {
 test('moves with and without a target fail no check, and leave no note open', async () => {
   const run = await watchDuring(shell("move '$R', '$OTHER'; move '$R'"));
   run.expectPassed();
-  expect(run.result.vacuous.filter(({ isMinor, code }) => code && !isMinor)).toEqual([]);
+  expect(run.result.vacuous.filter(({ effect, code }) => code && effect !== 'informs')).toEqual([]);
 });
 
 test('a region that stays closed does', async () => {

@@ -13,8 +13,13 @@ test.each([
 ])('%s spares the adapter', async (...words) => {
   const directory = project({
     'cluster.yaml': JSON.stringify(adapterCluster()),
-    // This adapter answers by itself, which the audit rejects if every server is down.
-    'storms.yaml': 'cluster: ./cluster.yaml\ntimeline: []\nnemesis: { spare: any Store }',
+    'storms.yaml': JSON.stringify({
+      cluster: './cluster.yaml',
+      timeline: [],
+      without: { warning: 'check/dead-server-answered', because: 'the adapter answers by itself' },
+      // The audit rejects such an answer if every server is down.
+      nemesis: { spare: 'any Store' },
+    }),
   });
   const { code, stdout, stderr } = await quorate(words, {}, directory);
   expect(code, stdout + stderr).toBe(0);

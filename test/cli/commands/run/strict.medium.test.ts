@@ -6,12 +6,13 @@ import { describe, expect, test } from 'vitest';
 import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
 import { scratchDirectory } from '../../../support/scratch.ts';
+import { tempProject } from '../../../support/temp-project.ts';
 
 const scenario = (timeline: string) => `cluster: { hosts: [m1, m2] }\ntimeline: ${timeline}\n`;
 const WAIVER = 'without: { warning: check/script-incomplete, because: psql is optional }';
 
-const UNPROVED = scenario('[{ host: m1, run: psql || true }]');
-const WAIVED = scenario(`[{ host: m1, run: psql || true, ${WAIVER} }]`);
+const UNPROVED = scenario('[{ host: m1, run: psql || hostname }]');
+const WAIVED = scenario(`[{ host: m1, run: psql || hostname, ${WAIVER} }]`);
 const FALSE = scenario('[{ host: m1, run: hostname, expect: m2 }]');
 
 function project(text: string, config = '') {
@@ -41,9 +42,9 @@ test.each<[string[], string | undefined, string, string]>([
   expect(code).toBe(verdict === 'UNKNOWN' ? 1 : 0);
 });
 
-test('a level that never existed is an input error', async () => {
-  expect((await project(UNPROVED).run(['--strict-level', '6'])).code).toBe(2);
-  expect((await project(UNPROVED, 'strictLevel: 0').run()).code).toBe(2);
+test('a level that is no number is an input error', async () => {
+  expect((await project(UNPROVED).run(['--strict-level', 'high'])).code).toBe(2);
+  expect((await project(UNPROVED, 'strictLevel: off').run()).code).toBe(2);
 });
 
 test('`play` is strict unless it is told otherwise', async () => {
@@ -101,7 +102,7 @@ describe('the reporters', () => {
 describe('a waiver', () => {
   test('on a step does not cover another step', async () => {
     const text = scenario(
-      `[{ host: m1, run: psql || true, ${WAIVER} }, { host: m2, run: psql || true }]`,
+      `[{ host: m1, run: psql || hostname, ${WAIVER} }, { host: m2, run: psql || true }]`,
     );
     expect((await play(text)).verdict).toBe('unknown');
   });
@@ -177,6 +178,7 @@ describe('on an ensemble', () => {
 
   test('the line that announces a change answers its `whenever`', async () => {
     const when = { role: ZK, host: 'm3', is: 'leader' };
+    // biome-ignore lint/suspicious/noThenProperty: a key of the language
     const whenever = { when, then: logs('m3', 'LEADING'), within: '5s' };
     const timeline = [{ fault: 'kill', process: ZK, host: 'm2' }, { wait: '10s' }];
     (await play({ cluster: 'quorate/zookeeper', whenever, timeline })).expectPassed();

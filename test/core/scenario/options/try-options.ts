@@ -55,7 +55,9 @@ async function outcomeOf(
   try {
     const run = await play({ cluster, timeline: [...before, ...steps, ...after] }, options);
     const { passed, vacuous, failure } = run.result;
-    const strictNotes = vacuous.filter((note) => note.effect !== 'informs').map(({ code }) => code);
+    const strictNotes = vacuous.flatMap(({ code, effect }) =>
+      code && effect !== 'informs' ? code : [],
+    );
     const verdict = passed && !strictNotes.includes(failsByNote as never) ? 'passed' : 'failed';
     const isStepRefused = failure?.step === `${before.length + 1}`;
     return { verdict, isStepRefused, strictNotes, report: run.report() };

@@ -51,7 +51,7 @@ async function startHung(isolated: boolean, wait: string) {
   ];
   writeFileSync(file!, JSON.stringify({ cluster, timeline }));
 
-  const run = start(['run', file!, '--allow-commands'], { TMPDIR: scratch! });
+  const run = start(['run', file!, '--allow-commands', '--no-strict'], { TMPDIR: scratch! });
   onTestFinished(() => void run.child.kill('SIGKILL'));
   await vi.waitFor(() => expect(existsSync(mark!)).toBe(true), PATIENTLY);
 

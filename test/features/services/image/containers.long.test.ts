@@ -147,7 +147,7 @@ test.skipIf(cannotRun)(
       sh('cat /tmp/db; rm /tmp/db', 'kept'),
     ];
     const { code, stdout } = await run({}, timeline);
-    expect(code).toBe(0);
+    expect(code).toBe(1);
     expect(stdout).toContain('s1 has written `/tmp/db` outside its volumes');
   },
 );

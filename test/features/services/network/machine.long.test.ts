@@ -30,7 +30,7 @@ function run(timeline: readonly object[], failingTool?: string) {
   };
   writeFileSync(join(folder, 's.yaml'), JSON.stringify({ cluster, timeline }));
   const environment = { TMPDIR: scratch, PATH: `${folder}:${process.env.PATH}` };
-  const started = start(['run', 's.yaml', '--allow-commands'], environment, folder);
+  const started = start(['run', 's.yaml', '--allow-commands', '--no-strict'], environment, folder);
   onTestFinished(() => {
     started.child.kill('SIGKILL');
     rmSync(folder, { recursive: true });

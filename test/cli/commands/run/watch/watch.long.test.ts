@@ -59,6 +59,7 @@ test('a new file in a configuration folder triggers a run, and so does the fix o
   const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
   const site = (value: string) => writeHadoopXml([['hadoop.tmp.dir', value]]);
   mkdirSync(join(folder, 'etc'));
+  write('quorate.config.yaml', 'strict: false\n');
   write('etc/hdfs-site.xml', writeHadoopXml([['dfs.replication', '1']]));
   write(
     'a.yaml',
@@ -66,15 +67,15 @@ test('a new file in a configuration folder triggers a run, and so does the fix o
 timeline: [{ host: m1, run: hdfs getconf -confKey hadoop.tmp.dir, expect: /tmp/hadoop-root }]`,
   );
   watching = new Watching(folder, 'a.yaml');
-  expect(await watching.round()).toContain(' PASS ');
+  expect(await watching.round()).toContain(' PASS');
 
   write('etc/core-site.xml', site('/x'));
-  expect(await watching.round()).toMatch(/changed etc\/core-site.xml.* FAIL /s);
+  expect(await watching.round()).toMatch(/changed etc\/core-site.xml.* FAIL/s);
 
   write('etc/core-site.xml', '<configuration');
   expect(await watching.round()).toContain('cluster/bad-xml');
   write('etc/core-site.xml', site('/tmp/hadoop-root'));
-  expect(await watching.round()).toContain(' PASS ');
+  expect(await watching.round()).toContain(' PASS');
 });
 
 test('the fix of a plugin that does not load triggers a run', async () => {
@@ -112,7 +113,7 @@ test('with a glob, an edit of a configuration file runs those who use it, and on
   change('etc/zoo.cfg', '2000', '3000');
   expect(await watching.round()).toMatch(/affects 1 of 4.*own.yaml/s);
   change('quorate.config.yaml', 'false', 'true');
-  expect(await watching.round()).toContain('1 failed, 3 passed');
+  expect(await watching.round()).toContain('1 unknown, 3 passed');
 });
 
 test('a mistyped path gets its message, and runs once it exists', async () => {
