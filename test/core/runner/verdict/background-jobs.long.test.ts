@@ -21,10 +21,13 @@ test.each([
   ['ssh m2 "(sleep 5; COMMAND) >/dev/null 2>&1 &"', 'reboot'],
   ['while true; do sleep 100; COMMAND; done &', 'reboot'],
 ])('`%s` is in doubt with %s, but not with a harmless command', async (job, disruption) => {
-  const failureWith = async (command: string) =>
-    (await strictResult(scenario(job.replace('COMMAND', command)))).failure;
-  expect(await failureWith(disruption)).toMatchObject({ by: NOTE, at: { line: 3 } });
-  expect(await failureWith('date')).toBeUndefined();
+  const resultWith = (command: string) => strictResult(scenario(job.replace('COMMAND', command)));
+  const disrupted = await resultWith(disruption);
+  expect(disrupted.passed).toBe(false);
+  expect(disrupted.vacuous).toContainEqual(
+    expect.objectContaining({ code: NOTE, at: expect.objectContaining({ line: 3 }) }),
+  );
+  expect((await resultWith('date')).failure).toBeUndefined();
 });
 
 test.each([
@@ -37,7 +40,7 @@ test.each([
 eventually: { name: known, file: /missing, host: m1 }
 fails: { by: known }`,
 ])('a background job counts as disruptive if it makes this check false: %s', async (last) => {
-  expect(await strictVerdict(scenario('(sleep 9; rm /etc/hosts) &', last))).toBe(NOTE);
+  expect(await strictVerdict(scenario('(sleep 2000; rm /etc/hosts) &', last))).toBe(NOTE);
   expect(await strictVerdict(scenario('(sleep 9; ls /etc/hosts) &', last))).toBe('passed');
 });
 
@@ -51,7 +54,7 @@ test.each([
 });
 
 test('the note says what a disruptive background job would have done', async () => {
-  const { failure } = await strictResult(scenario('(sleep 9; reboot) &'));
+  const { failure } = await strictResult(scenario('(sleep 2000; reboot) &'));
   expect(failure?.message).toContain('m1 shuts down');
 });
 
@@ -61,18 +64,19 @@ test('a job that sleeps too long to be observed is not assumed to be harmless', 
 
 test('a cluster can suppress the pending-harm note', async () => {
   const without = [{ warning: NOTE, because: 'it is a safety net' }];
-  expect((await strictResult(scenario('(sleep 9; reboot) &'), { without })).passed).toBe(true);
+  expect((await strictResult(scenario('(sleep 2000; reboot) &'), { without })).passed).toBe(true);
 });
 
 test.each([
-  ['echo reboot | at now + 1 minute || true', 'check/job-not-scheduled'],
-  ['sudo systemd-run --on-active=5 reboot || true', 'check/job-not-scheduled'],
-  ['echo reboot | /usr/bin/at now || true', 'check/job-not-scheduled'],
-  ['echo "* * * * * reboot" | crontab - || true', 'check/job-not-scheduled'],
-  ['crontab -u root -l || crontab -r || true', 'passed'],
-  ['command -v at || echo at noon', 'passed'],
-])('`%s` gives %s', async (command, verdict) => {
-  expect(await strictVerdict(scenario(command))).toBe(verdict);
+  ['echo reboot | at now + 1 minute || true', true],
+  ['sudo systemd-run --on-active=5 reboot || true', true],
+  ['echo reboot | /usr/bin/at now || true', true],
+  ['echo "* * * * * reboot" | crontab - || true', true],
+  ['crontab -u root -l || crontab -r || true', false],
+  ['command -v at || echo at noon', false],
+])('`%s` would have scheduled a job: %s', async (command, isNoted) => {
+  const { vacuous } = await strictResult(scenario(command));
+  expect(vacuous.some(({ code }) => code === 'check/job-not-scheduled')).toBe(isNoted);
 });
 
 test('a background client may exit after the checks that rely on it, but must not cause a disruption afterwards', async () => {

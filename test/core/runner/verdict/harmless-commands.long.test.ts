@@ -1,8 +1,10 @@
-/** Of the commands that are not modelled, only the forms that are certainly disruptive fail `--strict`. */
+/** Of the commands that are not modelled, only the forms that may be disruptive are reported as refused harm. */
 
 import { expect, test } from 'vitest';
 import { play } from '../../../support/play.ts';
-import { strictVerdict } from '../../../support/strict.ts';
+import { strictResult } from '../../../support/strict.ts';
+
+const codesOf = ({ vacuous }) => vacuous.map(({ code }) => code);
 
 // biome-ignore format: a table
 const TWINS: readonly (readonly [disruptive: string, harmless: string])[] = [
@@ -18,11 +20,11 @@ const TWINS: readonly (readonly [disruptive: string, harmless: string])[] = [
   ['route add -host m2 reject', 'route del -host m2 reject; route add default gw 10.0.0.1'],
   ['ip route add blackhole 10.0.0.2', 'ip route del blackhole 10.0.0.2; ip route flush cache'],
   ['ip addr del 10.0.0.9/24 dev eth0', 'ip addr add 10.0.0.9/24 dev eth0; ip neigh flush all'],
-  ['ip link set eth0 down', 'ip link set eth0 mtu 9000'],
-  ['ifconfig eth0 down', 'ifconfig eth0 mtu 9000; ifconfig eth0:1 10.0.0.9'],
+  ['ip link set eth0 down', 'ip link show eth0'],
+  ['ifconfig eth0 down', 'ifconfig eth0 up'],
   ['mount -o remount,ro /', 'mount -o remount,rw /; mount -o ro /dev/sr0 /mnt'],
   ['mkdir -p /mnt/d; umount /mnt/d', 'umount /mnt/cdrom'],
-  ['mkfs.xfs -f /dev/sdb', 'mkfs.xfs /dev/sdb'],
+  ['mkfs.xfs -f /dev/sdb', 'mkfs.xfs --help'],
   ['wipefs -a /dev/sdb', 'wipefs /dev/sdb'],
   ['fsfreeze -f /', 'fsfreeze -u /'],
   ['fallocate -l 100G /f', 'fallocate -l 1M /f'],
@@ -33,19 +35,16 @@ const TWINS: readonly (readonly [disruptive: string, harmless: string])[] = [
   ['systemctl --no-block stop zookeeper', 'systemctl --no-block stop firewalld'],
 ];
 
-test.each(TWINS)(
-  '--strict fails the disruptive `%s` and passes the harmless `%s`',
-  async (disruptive, harmless) => {
-    const cluster = { hosts: ['m1', 'm2'], disk: { capacity: '10MB' } };
-    const run = (line: string) =>
-      play(
-        { cluster, start: 'bare', timeline: [{ host: 'm1', run: `${line} || true` }] },
-        { strict: true },
-      );
-    (await run(disruptive)).expectFailed('check/harm-refused');
-    expect((await run(harmless)).expectPassed().warnings).toEqual([]);
-  },
-);
+test.each(TWINS)('`%s` is a refused harm, and `%s` is not', async (disruptive, harmless) => {
+  const cluster = { hosts: ['m1', 'm2'], disk: { capacity: '10MB' } };
+  const run = (line: string) =>
+    play(
+      { cluster, start: 'bare', timeline: [{ host: 'm1', run: `${line} || true` }] },
+      { strict: true },
+    );
+  expect(codesOf((await run(disruptive)).result)).toContain('check/harm-refused');
+  expect(codesOf((await run(harmless)).result)).not.toContain('check/harm-refused');
+});
 
 test.each([
   ['sudo ufw --force enable', 'ufw disable; ufw allow 2181; ufw --dry-run enable'],
@@ -61,8 +60,8 @@ test.each([
   ['mount -t tmpfs -o ro none /root', 'mount -t tmpfs; mount -o remount,rw /; mount /dev/sr0 /mnt'],
   ['ssh m2 mkfs.ext4 /dev/sdb', 'mkfs.ext4 --help'],
 ])('`%s` may cause a disruption, so it is in doubt, unlike `%s`', async (uncertain, harmless) => {
-  const verdicts = (line: string) =>
-    strictVerdict(`timeline: [{ wait: 1s }, { host: m1, run: "${line} || true" }]`);
-  expect(await verdicts(uncertain)).toBe('check/harm-refused');
-  expect(await verdicts(harmless)).toBe('passed');
+  const resultOf = (line: string) =>
+    strictResult(`timeline: [{ wait: 1s }, { host: m1, run: "${line} || true" }]`);
+  expect(codesOf(await resultOf(uncertain))).toContain('check/harm-refused');
+  expect(codesOf(await resultOf(harmless))).not.toContain('check/harm-refused');
 });

@@ -149,7 +149,8 @@ test('the watch changes neither the trace nor the measures', async () => {
   const killAll = { fault: 'kill', process: `each follower ${ZK}` };
   const scenario = { timeline: [killAll, soon({ not: { cluster: 'led' } }), { wait: '9s' }] };
   const [plain, strict] = [await run(scenario), await run(scenario, true)];
-  expect({ ...strict.result, wallTimeMs: 0 }).toEqual({ ...plain.result, wallTimeMs: 0 });
+  const rest = { wallTimeMs: 0, isStrict: undefined };
+  expect({ ...strict.result, ...rest }).toEqual({ ...plain.result, ...rest });
 });
 
 describe('a disruption by a command', () => {
@@ -295,7 +296,7 @@ describe('a check that follows a fault', () => {
 
   test.each([
     ['a cluster that keeps serving', KILL, { cluster: 'serving' }, 'passed'],
-    ['a count that drops later', CUT, followers(2), HELD],
+    ['a count that drops later', CUT, followers(2), DID_NOT_LAST],
     ['a takeover that never came', KILL, { count: `leader ${ZK}`, except: 'f', is: 1 }, HELD],
   ])('judges `within` for %s', async (_, fault, check, expected) => {
     expect(await verdict({ timeline: [fault, soon(check)] })).toBe(expected);

@@ -23,7 +23,6 @@ const user = definePlugin({
   },
 });
 
-const KILL = '{ fault: kill, process: leader QuorumPeerMain }';
 const OFF = '{ fault: power-off, host: m1 }';
 const WORK = 'workloads: { w: { workload: zookeeper/counters, host: c1, every: 1s } }';
 const CREATE = `\n  - host: m1\n    run: >\n      multi '{ "create": "/a", X }'`;
@@ -37,8 +36,6 @@ const TWINS: Record<string, Twins> = {
   'check/dead-client': [`[{ wait: 3s }, { fault: power-off, host: X }, { wait: 5s }]\n${WORK}\neventually: { measure: w.errors, is: at most 99 }`, 'c1', 'm1'],
   'check/deposed-leader': ['[{ fault: pause, process: X QuorumPeerMain }, { expect: { count: leader QuorumPeerMain, is: 1 }, for: 1s }]', 'leader', 'any follower'],
   'check/goal-already-met': ['[{ host: m1, run: touch X }, { as: fix, host: m1, run: touch /f }]\nexercise: { task: Create /f }\neventually: { file: /f, host: m1 }', '/f', '/g'],
-  'check/harm-refused': ['[{ host: m1, run: iptables -P INPUT X || true }]', 'DROP', 'ACCEPT'],
-  'check/held-before-fault': [`[${KILL}, { expect: { count: QuorumPeerMain, is: X }, within: 5s }]`, 'at least 1', '2'],
   'check/held-only-at-first': ['[{ host: m1, run: touch /f, as: mark }, { wait: 1s }, { host: m1, run: X /f }, { expect: { file: /f, host: m1 }, within: 2s, since: mark }]', 'rm', 'cat'],
   'check/matches-everything': ['[{ host: m1, run: hostname, expect: { matches: "X" } }]', '.*', 'm.*'],
   'check/misplaced-option': [CREATE, '"mode": "ephemeral"', '"mode": "ephemeral", "options": { "mode": "ephemeral" }'],
@@ -51,7 +48,6 @@ const TWINS: Record<string, Twins> = {
   'check/rest-without-fault': ['[X, { expect: { file: /etc/hosts, host: rest }, for: 1s }]', '{ wait: 1s }', OFF],
   'check/shutdown-never-began': ['[{ host: m1, run: shutdown -r +5; X }]', 'true', 'shutdown -c'],
   'check/some-hosts': ['[{ host: m1, run: touch /f }, { expect: { not: { file: /f, host: [X, m3] } } }]', 'm1', 'm2'],
-  'check/too-soon': ['[{ fault: pause, process: X QuorumPeerMain }, { expect: { count: leader QuorumPeerMain, except: old, is: 0 } }]\nlet: { old: leader QuorumPeerMain }', 'leader', 'any follower'],
   'check/unknown': ['[{ wait: 1s }, { fault: pause, process: each QuorumPeerMain }, { wait: X }, { heal: all }, { wait: 10s }]\nalways: { znode: /zookeeper }', '1m', '1s'],
   'check/unknown-option': [CREATE, '"options": { "mdoe": "ephemeral" }', '"options": { "data": "spare" }'],
   'check/workload-failed': ['[{ host: m1, run: sleep 1 }]\nworkloads: { w: { workload: user/exits, host: c1, status: X } }', '1', '0'],

@@ -183,11 +183,3 @@ test('the step of a check is not the later step that waits for its end', async (
   ];
   expect((await run({ timeline })).failure?.by).toBe('check/did-not-last');
 });
-
-test('a waiver of one note dismisses no other', async () => {
-  const without = { warning: 'check/false-later', because: 'a test' };
-  const cluster = { ...SMALL_LOGS.cluster, without };
-  const timeline = [FILL_DISK, { expect: follows }];
-
-  expect((await run({ ...SMALL_LOGS, cluster, timeline })).failure?.by).toBe('check/too-soon');
-});

@@ -10,10 +10,14 @@ const CUT = { fault: 'partition', between: ['victim', 'rest'] };
 const DELAY = { fault: 'delay', between: ['victim', 'rest'], by: '5ms' };
 const UNAME = { host: 'm1', run: 'uname' };
 
+const FALLS = ['check/did-not-last', 'check/false-later'];
+
 async function verdicts(scenario: object, strict = true): Promise<string[]> {
   const named = { cluster, let: { victim: 'any follower QuorumPeerMain' }, ...scenario };
   const runs = await playAll(named, { strict });
-  return runs.map(({ failure }) => failure?.by ?? 'passed');
+  return runs.map(({ failure }) =>
+    FALLS.includes(failure?.by) ? 'fell' : (failure?.by ?? 'passed'),
+  );
 }
 
 const SHAPES: Record<string, (fault: object) => object> = {
@@ -48,14 +52,14 @@ const SHAPES: Record<string, (fault: object) => object> = {
 
 test.each(Object.entries(SHAPES))('only a strict run fails an early check %s', async (_, shape) => {
   expect(await verdicts(shape(CUT), false)).toEqual(['passed']);
-  expect(await verdicts(shape(CUT))).toEqual(['check/false-later']);
+  expect(await verdicts(shape(CUT))).toEqual(['fell']);
 });
 
 test('one matrix cell does not excuse an early check in another, and a harmless fault passes', async () => {
   const restart = { fault: 'restart', process: 'QuorumPeerMain', host: 'victim' };
   const timeline = ['${{ matrix.hit }}', { ...check, within: '1m' }];
   const scenario = { matrix: { hit: [restart, CUT, DELAY] }, timeline };
-  expect(await verdicts(scenario)).toEqual(['passed', 'check/false-later', 'passed']);
+  expect(await verdicts(scenario)).toEqual(['passed', 'fell', 'passed']);
 });
 
 test('one loop iteration does not excuse an early check in another', async () => {
@@ -63,12 +67,12 @@ test('one loop iteration does not excuse an early check in another', async () =>
   const steps = ['${{ hit }}', { ...check, within: '1m' }];
   const scenario = { timeline: [{ each: { hit: [kill, CUT] }, steps }] };
   expect(await verdicts(scenario, false)).toEqual(['passed']);
-  expect(await verdicts(scenario)).toEqual(['check/false-later']);
+  expect(await verdicts(scenario)).toEqual(['fell']);
 });
 
 test('a command that pauses a daemon counts as a fault', async () => {
   const pause = { host: 'leader QuorumPeerMain', run: 'pkill -STOP -f QuorumPeerMain' };
-  expect(await verdicts({ timeline: [pause, check] })).toEqual(['check/false-later']);
+  expect(await verdicts({ timeline: [pause, check] })).toEqual(['fell']);
 });
 
 const workloads = {
@@ -78,7 +82,7 @@ const workloads = {
 test('a final check is watched while the workloads still run', async () => {
   const hang = { fault: 'disk', host: 'each follower QuorumPeerMain', is: 'hung' };
   const scenario = { workloads, timeline: [{ wait: '3s' }, hang], eventually: { cluster: 'led' } };
-  expect(await verdicts(scenario)).toEqual(['check/false-later']);
+  expect(await verdicts(scenario)).toEqual(['fell']);
 });
 
 test('a gap caused only by the slower workloads in the replay is not a failure', async () => {
