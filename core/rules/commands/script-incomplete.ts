@@ -21,7 +21,12 @@ declare module '../../base/observation.ts' {
     /** A script of a daemon or workload needed a program or feature. `notFound` is set for a program. */
     'program-unavailable': Suggestion & { name: string; notFound?: string | undefined };
     /** A gap that belongs to no step in the user's files. */
-    'gap-outside-step': { name: string; notFound: string; isInStartStage: boolean };
+    'gap-outside-step': {
+      name: string;
+      notFound: string;
+      isInStartStage: boolean;
+      isRemoved?: boolean;
+    };
     /** A gap of a step that has passed. `roles` are those of all hosts, and `realPrograms` run as real processes. */
     'command-gap': {
       gap: Gap;

@@ -24,7 +24,7 @@ export function notesOfHosts(
   stepAt: StepLookup,
 ): Note[] {
   const observations = readObservations(annotations).filter(
-    (observed) => !isGapOfClient(observed, registry),
+    (observed) => !isGapOfClient(observed, registry) && !isRemovedFromDaemon(observed, registry),
   );
   return toNotes(observations, judge, scenario, stepAt);
 }
@@ -47,6 +47,15 @@ function isGapOfClient({ observation, program }: HostObservation, registry: Regi
     observation.kind === 'program-unavailable' ||
     (observation.kind === 'gap-outside-step' && !observation.isInStartStage);
   return isOfScript && !isDaemonRole(registry, program) && !registry.workloads.has(program);
+}
+
+/** A daemon's script misses a removed command just as the real one would. A workload's would hide its operations. */
+function isRemovedFromDaemon(
+  { observation, program }: HostObservation,
+  registry: Registry,
+): boolean {
+  const isRemoved = observation.kind === 'gap-outside-step' && observation.isRemoved === true;
+  return isRemoved && isDaemonRole(registry, program);
 }
 
 /** Most of these notes stand at the scenario's first line, so they are merged by their text, and not by their place. */

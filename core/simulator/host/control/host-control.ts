@@ -155,8 +155,9 @@ export class HostControl {
     if (notFound !== undefined) {
       const path = findInstalled(this.machine.disk, name);
       const offPath = path && { offPath: { host: this.machine.options.self.name, path } };
-      this.recordGap(process, { kind: 'missing', name, ...offPath });
-      if (this.isRemovedCommand(process, notFound)) return undefined;
+      const isRemoved = this.isRemovedCommand(process, notFound);
+      this.recordGap(process, { kind: 'missing', name, isRemoved, ...offPath });
+      if (isRemoved) return undefined;
     }
 
     process.missing?.add(name);

@@ -12,6 +12,8 @@ export type Gap =
   | {
       readonly kind: 'missing';
       readonly name: string;
+      /** Every host starts with it, so a real host would lack it too after the same steps. */
+      readonly isRemoved?: boolean;
       /** Where it is installed, if only the PATH lacks it. */
       readonly offPath?: { readonly host: string; readonly path: string };
     }
@@ -64,8 +66,11 @@ export function annotateGap(lane: Lane, program: string, gap: Gap, isInStartStag
   if (!('name' in gap)) return;
 
   const { name } = gap;
-  const observation = { kind: 'gap-outside-step', name, notFound: name, isInStartStage } as const;
-  annotateObservation(lane, { observation, program });
+  const isRemoved = gap.kind === 'missing' && gap.isRemoved === true;
+  annotateObservation(lane, {
+    observation: { kind: 'gap-outside-step', name, notFound: name, isInStartStage, isRemoved },
+    program,
+  });
 }
 
 /** The tag of the message. */
