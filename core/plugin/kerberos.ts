@@ -20,6 +20,7 @@ export {
   readKeytab,
 } from '../simulator/host/kerberos/keytab.ts';
 export {
+  defaultRealmIn,
   hasKdc,
   KRB5_CONF,
   Krb5Conf,

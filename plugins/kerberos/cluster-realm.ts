@@ -5,6 +5,7 @@
 
 import type { ClusterPlan, FileTree, HostPlan } from '../../core/plugin/index.ts';
 import {
+  defaultRealmIn,
   formatKeytab,
   type KeytabEntry,
   KRB5_CONF,
@@ -76,7 +77,7 @@ function realmOf(cluster: ClusterPlan): string {
 /** The realm that the files name most often. */
 function findRealm({ hosts }: ClusterPlan): string {
   for (const { conf } of hosts) {
-    const own = /^\s*default_realm\s*=\s*(\S+)/m.exec(conf['krb5.conf']?.text ?? '')?.[1];
+    const own = defaultRealmIn(conf['krb5.conf']?.text);
     if (own !== undefined) return own;
   }
 

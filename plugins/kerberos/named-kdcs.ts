@@ -3,6 +3,7 @@
 import type { HostPlan } from '../../core/plugin/index.ts';
 import type { MissingConf, NamedHost } from '../../core/plugin/internal.ts';
 import { equivalent } from '../../core/plugin/internal.ts';
+import { defaultRealmIn } from '../../core/plugin/kerberos.ts';
 import { assume } from './wordings.ts';
 
 interface NamedKdc {
@@ -14,7 +15,7 @@ interface NamedKdc {
 /** The KDCs of the default realm. */
 export function namedKdcs({ conf }: HostPlan): readonly NamedKdc[] {
   const lines = (conf['krb5.conf']?.text ?? '').split('\n').map((line) => line.trim());
-  const own = lines.find((line) => /^default_realm\s*=/.test(line))?.replace(/.*=\s*/, '');
+  const own = defaultRealmIn(conf['krb5.conf']?.text);
   const start = lines.findIndex((line) => line.replace(/\s*=\s*\{$/, '') === own);
   if (start < 0) return [];
   const end = lines.indexOf('}', start);

@@ -76,7 +76,7 @@ function unrecordedBy(release: string): UpgradedAssessment['isUnrecorded'] {
   return ({ file, key, before, after }, hasPods) => {
     // The principal that the import assumed for a service had no realm.
     const gainsRealm = before === `${file.split('-')[0]}/_HOST` && after?.startsWith(`${before}@`);
-    if (gainsRealm && isBefore('0.1.9')) return true;
+    if (gainsRealm && isBefore('0.2.0')) return true;
     if (isScript(file) || !isBefore('0.1.4')) return false;
 
     // The import knew fewer image variables, and replaced the user's rack table with a generated one.

@@ -9,6 +9,7 @@ import type {
   Placement,
 } from '../../../core/plugin/internal.ts';
 import { type Statement, weighedAsGuess } from '../../../core/plugin/internal.ts';
+import { defaultRealmIn } from '../../../core/plugin/kerberos.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { RoleFiles } from '../conf/hadoop-site.ts';
 import { plannedKeys } from '../conf/planned.ts';
@@ -129,10 +130,12 @@ export function assumedKeytabs(
   if (!hasKdc || Object.keys(logins).some((key) => keys.get(key) !== undefined)) return [];
 
   // Hadoop replaces `_HOST` only in a principal that has a realm.
-  const realm = /@.*/.exec(keys.get('dfs.namenode.kerberos.principal') ?? '')?.[0] ?? '';
+  const realm =
+    /@(.*)/.exec(keys.get('dfs.namenode.kerberos.principal') ?? '')?.[1] ??
+    defaultRealmIn(host.conf['krb5.conf']?.text);
   const usual =
     Object.values(logins).flatMap((key) => keys.get(key) ?? [])[0] ??
-    `${file.split('-')[0]}/_HOST${realm}`;
+    `${file.split('-')[0]}/_HOST${realm ? `@${realm}` : ''}`;
   const site = Object.entries(logins).flatMap(([table, principal]) => [
     [table, assumedKeytabPath(table)],
     [principal, usual],

@@ -95,6 +95,11 @@ function isInSubsection(scope: readonly string[]): boolean {
   return scope.length > 1;
 }
 
+/** The default realm in the text of a `krb5.conf` that is not yet on a disk. */
+export function defaultRealmIn(text = ''): string | undefined {
+  return /^\s*default_realm\s*=\s*(\S+)/m.exec(text)?.[1];
+}
+
 /** Whether a KDC checks the logins of this cluster. */
 export function hasKdc(disk: Disk): boolean {
   return disk.exists(REALM_FILE);

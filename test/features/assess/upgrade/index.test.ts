@@ -14,10 +14,20 @@ test.each([
   ['0.1.8', 'yarn/_HOST', 'rm/_HOST@LAB', false],
   ['0.1.8', 'rm/_HOST', 'rm/_HOST@LAB', false],
   ['0.1.8', 'yarn/_HOST@LAB', 'yarn/_HOST@LAKE', false],
-  ['0.1.9', 'yarn/_HOST', 'yarn/_HOST@LAB', false],
+  ['0.1.10', 'yarn/_HOST', 'yarn/_HOST@LAB', true],
 ])('a report of %s may have %s for %s: %s', (version, before, after, expected) => {
   const change = { file: 'yarn-site.xml', key: 'yarn.resourcemanager.principal', before, after };
   expect(upgraded(version).isUnrecorded(change, false)).toBe(expected);
+});
+
+test('a report of 0.2.0 has a realm in each assumed principal', () => {
+  const report = {
+    ...readOldReport('test/fixtures/reports/0.1.10/assess.json')!,
+    quorate: '0.2.0',
+  };
+  const key = 'yarn.resourcemanager.principal';
+  const change = { file: 'yarn-site.xml', key, before: 'yarn/_HOST', after: 'yarn/_HOST@LAB' };
+  expect(upgradeAssessment(report, report).isUnrecorded(change, false)).toBe(false);
 });
 
 test.each([
