@@ -14,3 +14,4 @@ timeline:
     expect: { contains: '"containersAllocated":0,' }
   - { expect: { application: Sleep job, is: RUNNING }, within: 2m }
   - { use: ./attempts.yaml, with: { are: 1 FAILED 2 RUNNING } }
+  - { expect: { count: YarnChild, is: 1 }, within: 1m }

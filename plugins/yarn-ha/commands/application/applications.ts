@@ -89,8 +89,8 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
   return 0;
 }
 
-/** An application that has not ended is meant to, so the watch must not expect this output to last. */
-function reportIfUnfinished(sys: ToolContext['sys'], state: ApplicationState): void {
+/** An application or attempt that has not ended is meant to, so the watch must not expect this output to last. */
+export function reportIfUnfinished(sys: ToolContext['sys'], state: string): void {
   if (!['FINISHED', 'FAILED', 'KILLED'].includes(state)) sys.reportTransient?.('job');
 }
 

@@ -5,7 +5,7 @@ import { clientProxy } from '../../client/proxies.ts';
 import { YARN_EXCEPTIONS } from '../../protocols/exceptions.ts';
 import { applicationIdText, parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import { printReport, printRow, type ToolContext } from '../cli/tool.ts';
-import type { Action } from './applications.ts';
+import { type Action, reportIfUnfinished } from './applications.ts';
 
 const COLUMNS = [30, 20, 35, 35];
 
@@ -24,6 +24,7 @@ async function list(context: ToolContext, applicationId: string): Promise<number
   printRow(sys, COLUMNS, titles);
   for (const { attemptId, state, masterContainerId = 'N/A', trackingUrl } of attempts) {
     printRow(sys, COLUMNS, [attemptId, state, masterContainerId, trackingUrl]);
+    reportIfUnfinished(sys, state);
   }
   return 0;
 }
@@ -43,6 +44,7 @@ async function status(context: ToolContext, attemptId: string): Promise<number> 
       'AM Host': attempt.host,
       Diagnostics: attempt.diagnostics,
     });
+    reportIfUnfinished(sys, attempt.state);
     return 0;
   } catch (error) {
     const isApplication = isJava(error, YARN_EXCEPTIONS.applicationNotFound);
