@@ -20,6 +20,7 @@ timeline:
     run: |
       zkCli.sh stat /hbase/splitWAL/$(zkCli.sh ls /hbase/splitWAL 2>&1 | grep -o 'WALs[^], ]*')
     expect: { output: { contains: dataVersion = 1 } }
+    without: { warning: check/temporary-result, because: the tasks change while nobody takes them }
   - { host: m1, run: hbase-daemon.sh start regionserver }
   - { expect: { log: HRegionServer, host: m1, contains: acquired task }, within: 10s }
   - { heal: paused }

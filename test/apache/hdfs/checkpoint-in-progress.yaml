@@ -17,6 +17,7 @@ timeline:
   - { host: c1, run: seq 9999 | head -c 1024 | hdfs dfs -put - /b }
   - use: ./steps/metric.yaml
     with: { of: n2, name: PendingDataNodeMessageCount, is: 3 }
+    without: { warning: check/result-changed, because: later block reports are queued too }
   - { expect: { file: /tmp/answered, host: c1, exists: false }, for: 5s }
   - { heal: held }
   - { expect: { event: hdfs-ha/checkpoint, host: n2, since: held }, within: 15s }

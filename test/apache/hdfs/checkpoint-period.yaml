@@ -6,7 +6,10 @@ timeline:
   - configure: hdfs-site.xml
     host: n2
     set: { dfs.namenode.checkpoint.period: "${{ matrix.period }}" }
-  - { fault: restart, process: NameNode, host: n2 }
+  - fault: restart
+    process: NameNode
+    host: n2
+    without: { warning: check/ignored-property, because: the real standby accepts a period of 0 }
   - { expect: { role: NameNode, host: n2, is: standby }, within: 30s }
   - expect:
       log: NameNode

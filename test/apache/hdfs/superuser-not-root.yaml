@@ -7,5 +7,6 @@ cluster:
     hadoop-env.sh: |
       export JAVA_HOME=/usr/lib/jvm/java-8-openjdk-amd64
       export HDFS_NAMENODE_USER=hdfs
+  without: { warning: check/not-modelled, because: the files do not say who runs the controllers }
 timeline:
   - { host: c1, run: HADOOP_USER_NAME=hdfs hdfs dfs -mkdir /a }

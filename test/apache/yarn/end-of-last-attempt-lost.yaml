@@ -3,10 +3,16 @@ name: an attempt whose end was not stored ends as its application did, and does 
 cluster: ./cluster.yaml
 timeline:
   - { use: ./submit.yaml, with: { map-ms: 5000 } }
-  - { host: m1, run: "cp $(find /root/store -type f -name 'appattempt_*') /tmp/old" }
+  - host: m1
+    run: |
+      cp $(find /root/store -type f -name 'appattempt_*') /tmp/old
+      cp $(find /root/store -type f -name '.appattempt_*.crc') /tmp/old.crc
   - { expect: { application: Sleep job, is: SUCCEEDED }, within: 2m }
   - { expect: { count: MRAppMaster, is: 0 }, within: 1m }
-  - { host: m1, run: "cp /tmp/old $(find /root/store -type f -name 'appattempt_*')" }
+  - host: m1
+    run: |
+      cp /tmp/old $(find /root/store -type f -name 'appattempt_*')
+      cp /tmp/old.crc $(find /root/store -type f -name '.appattempt_*.crc')
   - { use: ./restart.yaml }
   - { use: ./attempts.yaml, with: { are: 1 FINISHED } }
   - host: m1

@@ -8,6 +8,8 @@ cluster:
 timeline:
   - { use: ./submit.yaml }
   - { fault: pause, process: MRAppMaster }
-  - { fault: restart, process: NodeManager }
+  - fault: restart
+    process: NodeManager
+    without: { warning: check/not-modelled, because: the application fails whoever is to blame }
   - { expect: { application: Sleep job, is: FAILED }, within: 2m }
   - { use: ./attempts.yaml, with: { are: 1 FAILED } }

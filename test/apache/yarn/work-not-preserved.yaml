@@ -12,7 +12,9 @@ timeline:
   - { fault: pause, process: NodeManager, as: pause }
   - { use: ./restart.yaml }
   - { expect: { count: MRAppMaster, is: 0 }, within: 1m }
-  - { use: ./attempts.yaml, with: { are: 1 LAUNCHED } }
+  - use: ./attempts.yaml
+    with: { are: 1 LAUNCHED }
+    without: { warning: check/result-changed, because: the attempt expires if the pause goes on }
   - { heal: pause }
   - { expect: { application: Sleep job, is: RUNNING }, within: 2m }
   - host: m1

@@ -9,3 +9,4 @@ steps:
         - of total blocks ${{ params.blocks }}.
         - In safe mode extension
     within: 15s
+    without: { warning: check/temporary-result, because: safe mode ends after its extension }
