@@ -15,6 +15,7 @@ timeline:
   - wait: gone
   - expect: { log: DataNode, host: m3, contains: Address change detected }
     within: 60s
+    since: missing
   - host: moved
     run: zkServer.sh start; for daemon in journalnode datanode namenode zkfc; do hdfs --daemon start $daemon; done
   - { expect: { role: NameNode, host: moved, is: standby }, within: 30s }
