@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), 'quorate-unreported-'));
 const file = join(folder, 'exit.yaml');
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('a real run notes each check that may miss a program', { timeout: 100_000 }, async () => {
+test('a real run doubts each check that may miss a program', { timeout: 100_000 }, async () => {
   writeFileSync(
     file,
     `cluster: { plugins: [], hosts: [m1] }
@@ -26,10 +26,11 @@ never: { event: process/exited, program: curl }
   );
   const { code, stdout } = await quorate(['run', file, '--executor', 'real']);
 
-  expect(code, stdout).toBe(0);
-  const notes = stdout.split('\n').filter((line) => line.includes('check/unreported-program'));
+  expect(code, stdout).toBe(1);
+  expect(stdout).toMatch(/UNKNOWN .*exit\.yaml:4:.*\n.*\n.*\^ check\/unreported-program/);
+  const notes = stdout.split('\n').filter((line) => line.includes('[check/unreported-program]'));
   const notedLines = notes.join().match(/(?<=exit\.yaml:)\d+/g);
-  expect(notedLines?.toSorted()).toEqual(['4', '5', '7']);
+  expect(notedLines?.toSorted()).toEqual(['5', '7']);
 });
 
 test.each([

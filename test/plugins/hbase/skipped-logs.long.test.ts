@@ -33,12 +33,15 @@ test.each([
     log: 'half of the first log',
     lost: 2,
     command: `hdfs dfs -cat $1 | sed '/"b1"/s/^/#/' > /tmp/bad && hdfs dfs -put -f /tmp/bad $1`,
+    // A real server may take damage after the first edit for the end of the log.
+    doubt: 'check/not-modelled',
   },
 ])(
   'a note counts the edits that are lost if a command replaces $log',
-  async ({ command, lost }) => {
+  async ({ command, lost, doubt }) => {
     const run = await crashAfter(command);
-    run.expectPassed();
+    if (doubt) run.expectFailed(doubt);
+    else run.expectPassed();
     const note = run.result.vacuous.find(({ code }) => code === 'check/loss-excused');
     expect(note?.why).toContain(`edits lost: ${lost}`);
   },

@@ -75,7 +75,7 @@ test('a strict run doubts an active NameNode whose JournalNodes are out of sync'
   const run = await play(scenario);
   run.expectPassed();
   expect(run.report()).toContain('it counts the NameNode on m1');
-  (await play(scenario, { strict: true })).expectFailed();
+  (await play(scenario, { strict: true })).expectFailed('check/deposed-leader');
 });
 
 test('a JournalNode that is formatted only for another journal is not ready', async () => {

@@ -87,20 +87,21 @@ test.each([
         ],
       },
       { host: 'm1', run: 'klist', exit: 1 },
-      { host: 'm1', run: `rm ${KEYTABS}/${keytab}.keytab` },
+      { host: 'm1', run: `rm ${KEYTABS}/${keytab}.keytab`, as: 'removal' },
       ...daemons.flatMap(([process, script]) => [
         { fault: 'kill', process, host: 'm1' },
         { host: 'm1', run: `${script} --daemon start ${process.toLowerCase()}`, exit: 'any' },
       ]),
       { wait: '10s' },
-      ...daemons.map(([process]) => ({
-        expect: survivors.includes(process)
-          ? { process, host: 'm1', is: 'running' }
-          : [
-              { process, host: 'm1', is: 'gone' },
-              { log: process, host: 'm1', contains: `Keytab does not exist: ${KEYTABS}/${keytab}` },
-            ],
-      })),
+      ...daemons.flatMap(([process]): object[] => {
+        if (survivors.includes(process))
+          return [{ expect: { process, host: 'm1', is: 'running' } }];
+        const contains = `Keytab does not exist: ${KEYTABS}/${keytab}`;
+        return [
+          { expect: { process, host: 'm1', is: 'gone' } },
+          { expect: { log: process, host: 'm1', contains }, within: '5m', since: 'removal' },
+        ];
+      }),
     ];
     (await play({ cluster: cluster(filter), timeline }, { executor: 'inline' })).expectPassed();
   },

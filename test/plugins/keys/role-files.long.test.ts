@@ -44,7 +44,8 @@ async function configurationsIn(scenario: Parameters<typeof play>[0]): Promise<S
     return read.call(this, key, ...suffixes) as never;
   };
   try {
-    (await play(scenario, { executor: 'inline' })).expectPassed();
+    // The simulation ignores the probes, which a strict run would doubt.
+    (await play(scenario, { executor: 'inline', strict: false })).expectPassed();
   } finally {
     Configuration.prototype.read = read;
   }

@@ -82,7 +82,10 @@ timeline:
   - { host: m1, run: "echo m1 > /etc/hadoop/conf/dfs.exclude; cat /etc/hadoop/conf/workers", expect: { contains: m1.dc1 } }
 `;
   const { code, stdout } = await run({ ...FILES, 'a.yaml': scenario });
-  expect(code, stdout).toBe(0);
+  // Every step passes, but the real NodeManager needs the class of that service.
+  expect(stdout.match(/^✓/gm), stdout).toHaveLength(3);
+  expect(stdout).toMatch(/UNKNOWN [\s\S]*check\/ignored-property\n.*spark_shuffle\.class/);
+  expect(code).toBe(1);
 });
 
 it('validation says which file places a daemon, and which quorum address has no server', async () => {
