@@ -77,13 +77,12 @@ test('failures name their way out, and the run ends with a list of them', async 
   expect((await here('run', 'stays.yaml')).stdout).toContain('cluster: led (held for 1.0 s)');
 });
 
-test('a system that does not run passes with a note, and fails a strict run', async () => {
+test('a system that does not run is unknown, and is told of a built-in cluster', async () => {
   const file = write('none', ['{ wait: 1s }'], '{ plugins: [hdfs-ha], hosts: [m1, m2, m3] }');
   expect(await here('run', file)).toMatchObject({
-    code: 0,
-    stdout: expect.stringContaining('`quorate/hdfs-ha`'),
+    code: 1,
+    stdout: expect.stringMatching(/UNKNOWN.*cluster\/no-daemon.*`quorate\/hdfs-ha`/s),
   });
-  expect(await here('run', file, '--strict')).toMatchObject({ code: 1 });
 });
 
 test.each([
@@ -130,7 +129,7 @@ test('a named cluster works in place of a file, and a saved session keeps the na
   const site = await here('ui', 'quorate/zookeeper', '--export', 'site');
   expect(site).toMatchObject({ code: 0, stdout: expect.stringMatching(/^wrote /) });
   mkdirSync(join(folder, 'deep'));
-  const input = ':restart m1 QuorumPeerMain\n:save deep/mine.yaml\n';
+  const input = ':restart m1 QuorumPeerMain\nzkCli.sh ls /\n:save deep/mine.yaml\n';
   expect(await quorate(['shell', 'quorate/zookeeper'], {}, folder, input)).toMatchObject({
     code: 0,
   });

@@ -37,15 +37,18 @@ export default definePlugin({ name: 'store', summary: 'Stores', commands: { put 
   });
 });
 
-test('a note fails a shard only with `--strict`', async () => {
+test('a doubt fails a shard, except with `--no-strict`', async () => {
   const { run } = tempProject({
     'noted.yaml': `cluster: { hosts: [m1, m2] }
 timeline: [{ fault: power-off, host: m2 }, { expect: { file: /etc/hosts, host: m1 }, within: 5s }]
 `,
   });
   const command = 'run noted.yaml -j 1 --shard 1/1';
-  expect(await run(command)).toMatchObject({ code: 0, stdout: expect.stringContaining(' note ') });
-  expect(await run(`${command} --strict`)).toMatchObject({ code: 1 });
+  expect(await run(command)).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/UNKNOWN.*check\/held-before-fault/s),
+  });
+  expect(await run(`${command} --no-strict`)).toMatchObject({ code: 0 });
 });
 
 describe('blob reports', () => {

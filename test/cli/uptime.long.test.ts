@@ -28,7 +28,7 @@ const ELECTION = {
 };
 const NOT_VARIED = 'did not vary the uptime';
 
-test('a failover that passes only while DNS caches are fresh fails with an uptime', async () => {
+test('a failover that works only while DNS caches are fresh is unknown, and fails with an uptime', async () => {
   const timeline = [
     { fault: 'unresolvable', host: 'm3' },
     { wait: '5s' },
@@ -37,9 +37,10 @@ test('a failover that passes only while DNS caches are fresh fails with an uptim
   ];
   const run = project({ 's.yaml': { cluster: 'quorate/hdfs-ha-defaults', timeline } });
   const fresh = await run('run s.yaml --seeds 1');
-  expect(fresh.code).toBe(0);
+  expect(fresh).toMatchObject({ code: 1, stdout: expect.stringContaining(' UNKNOWN ') });
   expect(fresh.stdout).toContain("it resolved m3 only from its JVM's DNS cache");
-  expect((await run('run s.yaml --seeds 1 --uptime 1m')).code).toBe(1);
+  const aged = await run('run s.yaml --seeds 1 --uptime 1m');
+  expect(aged).toMatchObject({ code: 1, stdout: expect.not.stringContaining('UNKNOWN') });
 });
 
 test('each failure shows its uptime, and its replay command reproduces it', async () => {

@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
 import { drawCombination } from '../../../tools/combinations/draw/combination.ts';
 import { type TimelineLaw, tryTimelineLaw } from '../../../tools/combinations/timeline/index.ts';
 import type { Play } from '../../../tools/combinations/try-combination.ts';
-import { play } from '../../support/play.ts';
 
 const SEED = 1;
 const directory = mkdtempSync(join(tmpdir(), 'quorate-timeline-laws-'));
@@ -30,7 +30,7 @@ function misreading(law: TimelineLaw, written: string, read: string): Play {
 test.each([
   ['watched', 'a watch that ends early', '60000ms', '1ms', 'missed a violation'],
   ['watched', 'an inverted watch', 'never:', 'always:', 'a spot check confirms'],
-  ['moved', 'a lost note', 'within: 20s', 'for: 1ms', 'held-before-fault'],
+  ['moved', 'a lost note', 'within: 20s', 'for: 1ms', 'check/false-later'],
   ['parallel', 'branches that queue', 'parallel:', 'steps:', 'one command took'],
 ] as const)('`%s` notices %s', async (law, _, written, read, complaint) => {
   for (const drawn of cheap) {

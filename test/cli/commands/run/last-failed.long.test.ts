@@ -60,9 +60,10 @@ test('repeats a missed limit over all its seeds, and one seed does not clear it'
   const codeOf = async (...flags: string[]) =>
     (await quorate(['run', 'limit.yaml', '--jobs', '1', ...flags], {}, folder)).code;
   write('at least 1s');
-  expect([await codeOf('--seeds', '1..2'), await codeOf(), await codeOf('--last-failed')]).toEqual([
-    1, 0, 1,
-  ]);
+  expect(await codeOf('--seeds', '1..2')).toBe(1);
+  // A strict run with one seed is unknown, since it cannot check the limit.
+  expect([await codeOf('--no-strict'), await codeOf()]).toEqual([0, 1]);
+  expect(await codeOf('--last-failed')).toBe(1);
   write('at most 1s');
   expect(await played('limit.yaml', '--last-failed')).toEqual(['limit 1', 'limit 2']);
   expect(await played('limit.yaml', '--last-failed')).toEqual(['limit 1']);
@@ -136,7 +137,7 @@ test('repeats each run with its own options, which a run without them does not c
   expect(scenarios[0].uptimeMs).toBeUndefined();
   expect((await run('size.yaml', '--last-failed', '--param', 'size=1')).code).toBe(0);
   expect(stored()).toContain('size.yaml');
-  writeScenario('size.yaml', {}, 'true');
+  writeScenario('size.yaml', {}, 'test -d /etc');
   expect((await run('size.yaml', '--last-failed')).code).toBe(0);
   expect(stored()).not.toContain('size.yaml');
 });

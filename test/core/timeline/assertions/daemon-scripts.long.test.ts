@@ -29,10 +29,18 @@ test.each([
   withHook('df / | grep -q 100% && echo ERROR'),
   withHook('ssh m2 exit 127'),
   withHook('if false; then smartctl -H /dev/sda; fi; exit 127'),
-  'timeline: [{ host: m1, run: "smartctl; python3; true" }]',
   'timeline: [{ wait: 1s }, { host: c1, run: ssh m1 smartctl, exit: 127 }]',
 ])("a run passes if no daemon's script lacked a program: %s", async (text) => {
   expect(await strictVerdict(text)).toBe('passed');
+});
+
+test("a program that a step lacks is blamed on the step, and not on the host's daemon", async () => {
+  const { vacuous } = await strictResult(
+    'timeline: [{ host: m1, run: "smartctl; python3; true" }]',
+  );
+  expect(vacuous).toMatchObject([
+    { code: NOTE, check: expect.stringContaining('smartctl; python3') },
+  ]);
 });
 
 test('a cluster can suppress the incomplete-script note', async () => {

@@ -1,4 +1,4 @@
-/** A check that passes without proving anything gets a note, which `--strict` turns into a failure. */
+/** A check that passes without proving anything gets a note, which makes a strict run unknown. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,19 +15,6 @@ const CREATE = '{ host: m1, run: zkCli.sh create /a }';
 
 /** A code, and a scenario in which `X` is replaced once so that it gets the note, and once so that it does not. */
 const TWINS = [
-  ['held-before-fault', `[${KILL}, { expect: { ${LEADER} }, X }]`, 'within: 5s', 'for: 5s'],
-  [
-    'held-before-fault',
-    `[${CREATE}, { host: X, run: zkServer.sh stop }, { expect: { znode: /a }, within: 9s }]`,
-    'any follower QuorumPeerMain',
-    'old',
-  ],
-  [
-    'held-before-fault',
-    '[{ fault: kill, process: X QuorumPeerMain }]\nwhenever: { when: { event: process/exited }, then: { cluster: led }, within: 5s }',
-    'any follower',
-    'leader',
-  ],
   [
     'random-hosts',
     '[]\nalways: { count: QuorumPeerMain, host: X QuorumPeerMain, is: at least 1 }',
@@ -47,30 +34,6 @@ const TWINS = [
     'rest',
   ],
   ['cannot-match', '[]\nnever: { event: zookeeper/serving, mode: X }', 'FOLLOWER', 'follower'],
-  [
-    'held-before-fault',
-    `[${KILL}, { wait: 1s }, { expect: { X }, within: 5s }]`,
-    LEADER,
-    'count: follower QuorumPeerMain, is: 1',
-  ],
-  [
-    'held-before-fault',
-    `[${CREATE}, ${KILL}, { expect: { znode: /a }, X }]`,
-    'within: 5s, since: kill',
-    'for: 5s',
-  ],
-  [
-    'held-before-fault',
-    `[${KILL}, ${CREATE}, { expect: { X }, within: 5s, since: kill }]`,
-    'cluster: led',
-    'znode: /a',
-  ],
-  [
-    'held-before-fault',
-    `[${CREATE}, ${KILL}, { expect: { event: X }, within: 5s }]`,
-    'zookeeper/committed',
-    'process/exited, signal: KILL',
-  ],
   [
     'held-only-at-first',
     '[{ host: m1, run: touch /f, as: mark }, { wait: 1s }, { host: m1, run: X /f }, { expect: { file: /f, host: m1 }, within: 2s, since: mark }]',
@@ -140,19 +103,70 @@ test.each(TWINS)('the note %s is added for %s, given %s', async (code, text, not
   expect(await verdictOf(scenario(text.replace('X', proper)), ENSEMBLE)).toBe('passed');
 });
 
-const IDLE = scenario(`\n  - ${KILL}\n  - { expect: { ${LEADER} }, within: 5s }\n`);
+async function strictVerdictOf(text: string, cluster: object = ENSEMBLE): Promise<string> {
+  const { failure, vacuous } = (await play(`${text}\n`, { cluster: { ...cluster }, strict: true }))
+    .result;
+  return failure?.by ?? ['passed', ...vacuous.flatMap(({ code }) => code ?? [])].join(' ');
+}
 
-test("`play` with `strict` fails at the note's line", async () => {
+const TOUCH = '{ host: m1, run: touch /f }';
+const OLD_FILE = 'file: /f, host: m1';
+
+test.each([
+  [`[${TOUCH}, ${KILL}, { expect: { ${OLD_FILE} }, X }]`, 'within: 5s', 'for: 5s'],
+  [
+    `[${CREATE}, { host: any follower QuorumPeerMain, run: zkServer.sh stop }, { expect: { event: X }, within: 9s }]`,
+    'zookeeper/committed',
+    'process/exited, program: QuorumPeerMain',
+  ],
+  [
+    `[{ fault: kill, process: X QuorumPeerMain }, { expect: { ${LEADER}, except: m1 }, within: 5s }]`,
+    'any follower',
+    'leader',
+  ],
+  [
+    `[${TOUCH}, ${KILL}, { wait: 1s }, { expect: { X }, within: 5s }]`,
+    OLD_FILE,
+    'count: follower QuorumPeerMain, is: 1',
+  ],
+  [
+    `[${TOUCH}, ${KILL}, ${CREATE}, { expect: { X }, within: 5s, since: kill }]`,
+    OLD_FILE,
+    'znode: /a',
+  ],
+  [
+    `[${CREATE}, ${KILL}, { expect: { event: X }, within: 5s }]`,
+    'zookeeper/committed',
+    'process/exited, signal: KILL',
+  ],
+])('what held before the fault proves no recovery in %s, given %s', async (text, noted, proper) => {
+  expect(await strictVerdictOf(scenario(text.replace('X', noted)))).toBe('check/held-before-fault');
+  expect(await strictVerdictOf(scenario(text.replace('X', proper)))).toBe('passed');
+});
+
+test.each([
+  `[${KILL}, { expect: { ${LEADER} }, within: 5s }]`,
+  `[${KILL}, { wait: 1s }, { expect: { ${LEADER} }, within: 5s }]`,
+  `[${KILL}, ${CREATE}, { expect: { cluster: led }, within: 5s, since: kill }]`,
+])('a state that the watch has seen survive the fault gets no note: %s', async (text) => {
+  expect(await strictVerdictOf(scenario(text))).toBe('passed');
+});
+
+/** Expects a takeover, but kills only a follower. */
+const IDLE = scenario(`\n  - ${KILL}\n  - { expect: { ${LEADER}, except: m1 }, within: 5s }\n`);
+
+test("a strict `play` is unknown at the note's line", async () => {
   const run = await play(IDLE, { cluster: ENSEMBLE, strict: true });
-  expect(run.expectFailed('strict')).toMatchObject({
+  expect(run.failure).toMatchObject({
     by: 'check/held-before-fault',
+    isUnknown: true,
     at: { line: 4 },
   });
 });
 
 test('a cluster can suppress a note, with a reason', async () => {
   const without = { warning: 'check/held-before-fault', because: 'it is the point of the lab' };
-  expect(await verdictOf(IDLE, { ...ENSEMBLE, without })).toBe('passed');
+  expect(await strictVerdictOf(IDLE, { ...ENSEMBLE, without })).toBe('passed');
 });
 
 describe('the command line', () => {
@@ -163,7 +177,7 @@ describe('the command line', () => {
   }
   const folder = project({
     's.yaml': `${IDLE}cluster: ${JSON.stringify(ENSEMBLE)}\n`,
-    'strict.json': '{ "strict": true }',
+    'lenient.json': '{ "strict": false }',
   });
   const file = join(folder, 's.yaml');
 
@@ -171,17 +185,18 @@ describe('the command line', () => {
     '--reporter %s shows the note, its line and a better check',
     async (reporter) => {
       const { code, stdout } = await quorate(['run', file, '--reporter', ...reporter.split(' ')]);
-      expect(code).toBe(0);
+      expect(code).toBe(1);
       expect(stdout).toContain('the check was already true before the fault');
-      expect(stdout).toContain('except: old');
+      expect(stdout).toContain('aim the fault at what it checks');
       expect(stdout).toMatch(/s\.yaml:4|line=4|"line": ?4/);
     },
   );
 
   test.each([
-    [['--strict'], 1],
-    [['--config', join(folder, 'strict.json')], 1],
-    [['--config', join(folder, 'strict.json'), '--no-strict'], 0],
+    [[], 1],
+    [['--no-strict'], 0],
+    [['--config', join(folder, 'lenient.json')], 0],
+    [['--config', join(folder, 'lenient.json'), '--strict'], 1],
   ])('a vacuous scenario run with %j exits with %i', async (flags, code) => {
     expect((await quorate(['run', file, ...flags])).code).toBe(code);
   });

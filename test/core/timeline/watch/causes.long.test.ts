@@ -288,7 +288,7 @@ test('the note mentions commands only if one may have asserted the new state', a
 test('a check that came too soon is advised the duration that was measured', async () => {
   const failure = await failureOf([...HOLD, { fault: 'power-off', host: 'c1' }, { expect: lock }]);
   expect(failure).toMatchObject({
-    by: 'check/too-soon',
+    by: 'check/false-later',
     hint: expect.stringContaining('`for: 60s`'),
   });
 });

@@ -19,13 +19,14 @@ const rotating = defineWorkload({
   },
 });
 
-const plugin = definePlugin({
-  name: 'test',
-  summary: 'Clients with known results',
-  workloads: {
-    rotating,
-  },
-});
+const plugin = () =>
+  definePlugin({
+    name: 'test',
+    summary: 'Clients with known results',
+    workloads: {
+      rotating,
+    },
+  });
 
 async function strictRun(steps: string, checks: string, client = 'test/rotating, host: m1') {
   const text = `workloads: { w: { workload: ${client} } }\ntimeline: [{ wait: 2s }, ${steps}]\n${checks}\n`;
@@ -37,7 +38,7 @@ async function strictRun(steps: string, checks: string, client = 'test/rotating,
 test.each([
   ['{ measure: w.errors, is: 3 }', 'passed'],
   ['{ measure: w.errors, is: at most 2 }', 'expectation'],
-  ['{ measure: w.failed, is: 1 }', 'passed check/unknown-operations'],
+  ['{ measure: w.failed, is: 1 }', 'strict check/unknown-operations'],
   ['[{ measure: w.failed, is: 1 }, { measure: w.unknown, is: 2 }]', 'passed'],
 ])('with rejected and unanswered operations, %s gives "%s"', async (check, verdict) => {
   expect(await strictRun('', `eventually: ${check}`)).toBe(verdict);
@@ -57,8 +58,12 @@ test.each([
   expect(await strictRun(steps, checks)).toBe('strict check/dead-client');
 });
 
+test('the work of a client before it died does not show that a fault was survived', async () => {
+  const checks = 'eventually: { measure: w.acknowledged, is: 5..30 }';
+  expect(await strictRun(OFF, checks)).toBe('strict check/old-work');
+});
+
 test.each([
-  ['eventually: { measure: w.acknowledged, is: 5..30 }', 'm1'],
   ['eventually: { measure: w.errors, is: at least 1 }', 'm1'],
   ['eventually: { measure: w.errors, is: at most 3, outside: off }', 'm1'],
   ['eventually: { measure: w.errors, is: at most 6 }', 'all'],

@@ -81,10 +81,10 @@ test('a history without a write fails as such, and not as an unknown metric', as
 });
 
 test.each([
-  ['zookeeper/sessions', [], Number.POSITIVE_INFINITY],
-  ['zookeeper/idle', [], Number.POSITIVE_INFINITY],
-  ['zookeeper/sessions', [{ invariant: 'zookeeper/*', because: 'a test' }], 5],
-])('%s reports no `lost`, and a check of it gets a note', async (workload, without, level) => {
+  ['zookeeper/sessions', [], 'informs'],
+  ['zookeeper/idle', [], 'informs'],
+  ['zookeeper/sessions', [{ invariant: 'zookeeper/*', because: 'a test' }], 'doubts'],
+])('%s reports no `lost`, and a check of it gets a note', async (workload, without, expected) => {
   const { result } = await play({
     cluster: { hosts: { z1: { roles: 'QuorumPeerMain' } } },
     workloads: { users: { workload, host: 'z1' } },
@@ -93,7 +93,7 @@ test.each([
     ...(without.length > 0 && { without }),
   });
   expect(result.workloads[0]!.measures.lost).toBeUndefined();
-  expect([result.passed, notesOf(result).map(({ effect }) => effect)]).toEqual([true, [level]]);
+  expect([result.passed, notesOf(result).map(({ effect }) => effect)]).toEqual([true, [expected]]);
 });
 
 test.each([
@@ -129,28 +129,26 @@ test('a limit on a metric that never had a value gets a note', async () => {
     always: { measure: 'recipes.messages-per-release', is: 'at most 5' },
   });
   expect(notesOf(result).map((note) => [note.code, note.effect])).toEqual([
-    ['check/no-operations', Number.POSITIVE_INFINITY],
+    ['check/no-operations', 'informs'],
   ]);
 });
 
-test.each([
-  ['kvctl del', [5]],
-  ['sh ./delete.sh', [5]],
-  ['kvctl del | grep', [5]],
-  ['figlet deleting; false', [5]],
-])('the operation `%s`, which can hide a loss, fails at the levels %j', async (run, levels) => {
-  const operations = {
-    get: { http: 'GET /${{ key }}' },
-    put: { http: 'PUT /${{ key }}', body: '${{ value }}' },
-    delete: { run: `${run} \${{ key }}` },
-  };
-  const workload = { model: 'key-value', operations };
-  const program = { script: join(project(FILES), 'store.js'), http: 80, workload };
-  const played = await play({
-    ...scenarioOf(program, [{ wait: '8s' }], ['m1']),
-    workloads: { users: { workload: 'node/clients', host: 'm2' } },
-  });
-  played.expectPassed();
-  const notes = played.result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
-  expect(notes.map(({ effect }) => effect)).toEqual(levels);
-});
+test.each(['kvctl del', 'sh ./delete.sh', 'kvctl del | grep', 'figlet deleting; false'])(
+  'the operation `%s`, which can hide a loss, puts the run in doubt',
+  async (run) => {
+    const operations = {
+      get: { http: 'GET /${{ key }}' },
+      put: { http: 'PUT /${{ key }}', body: '${{ value }}' },
+      delete: { run: `${run} \${{ key }}` },
+    };
+    const workload = { model: 'key-value', operations };
+    const program = { script: join(project(FILES), 'store.js'), http: 80, workload };
+    const played = await play({
+      ...scenarioOf(program, [{ wait: '8s' }], ['m1']),
+      workloads: { users: { workload: 'node/clients', host: 'm2' } },
+    });
+    played.expectPassed();
+    const notes = played.result.vacuous.filter(({ code }) => code === 'check/script-incomplete');
+    expect(notes.map(({ effect }) => effect)).toEqual(['doubts']);
+  },
+);
