@@ -2,6 +2,8 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
+import { withCaveatsNoted } from '../../core/runner/verdict/caveat-notes.ts';
+import { applyNotes } from '../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
@@ -160,7 +162,12 @@ export class StormRunner {
 
   private async runScenario(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
     if (this.subjects[storm.subject]!.isReal) return this.runReal(storm, scenario);
-    return this.trialOf(storm, await this.runOnce(storm, scenario));
+
+    const output = await this.runOnce(storm, scenario);
+    if (output.result.passed) return this.trialOf(storm, output);
+    // As in `run`, a failure that an ignored property may explain proves nothing.
+    const { failure } = applyNotes(withCaveatsNoted(output.result, scenario));
+    return this.trialOf(storm, { ...output, result: { ...output.result, failure } });
   }
 
   /** A storm that has ended early never counts as passed, since it has not tried all its faults. */

@@ -5,11 +5,10 @@
 
 import { formatList } from '../../plugin/values/problem.ts';
 import type { Example, Rule } from '../rule.ts';
-import type { UnmodelledFeature } from './not-modelled.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
-    'properties-ignored': { features: readonly Omit<UnmodelledFeature, 'description'>[] };
+    'properties-ignored': { names: readonly string[]; mayCauseFailure?: boolean };
   }
 }
 
@@ -19,8 +18,9 @@ export const ignoredProperty: Rule = {
   message: 'the simulation ignores {properties}, so a real cluster may give another result',
   hint: 'Remove what the test does not need. To accept the risk, add `without: { warning: check/ignored-property, because: … }` to the cluster.',
   judge: {
-    'properties-ignored': ({ features }) => ({
-      facts: { properties: formatList(features.map(({ name }) => name)) },
+    'properties-ignored': ({ names, mayCauseFailure }) => ({
+      facts: { properties: formatList(names) },
+      mayCauseFailure,
     }),
   },
 };

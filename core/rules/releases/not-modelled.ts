@@ -3,15 +3,10 @@
 import { joinTexts, type Text } from '../../base/errors/message.ts';
 import type { Example, Rule } from '../rule.ts';
 
-export interface UnmodelledFeature {
-  readonly name: string;
-  /** A clause that names the feature, and says what the real software would do. */
-  readonly description: Text;
-}
-
 declare module '../../base/observation.ts' {
   interface Observations {
-    'behaviour-not-modelled': { features: readonly UnmodelledFeature[] };
+    /** Each description names a feature, and says what the real software would do. */
+    'behaviour-not-modelled': { descriptions: readonly Text[]; mayCauseFailure: boolean };
   }
 }
 
@@ -21,13 +16,9 @@ export const notModelled: Rule = {
   message: '{features}',
   hint: 'Avoid that case. If `quorate compare` shows that it does no harm, add `without: { warning: check/not-modelled, because: … }` to the step.',
   judge: {
-    'behaviour-not-modelled': ({ features }) => ({
-      facts: {
-        features: joinTexts(
-          features.map(({ description }) => description),
-          '; ',
-        ),
-      },
+    'behaviour-not-modelled': ({ descriptions, mayCauseFailure }) => ({
+      facts: { features: joinTexts(descriptions, '; ') },
+      mayCauseFailure,
     }),
   },
 };

@@ -1,6 +1,7 @@
 /** Observes the caveats of a run, each at the step that led to it. */
 
 import { messageAt } from '../../base/errors/message.ts';
+import type { Observation } from '../../base/observation.ts';
 import { groupBy } from '../../base/util/lists.ts';
 import type { Span } from '../../plugin/values/source.ts';
 import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
@@ -29,12 +30,33 @@ export function withCaveatsNoted(result: ScenarioResult, scenario: ScenarioModel
     (caveat) => noteKey({ code: caveat.doubt, at: placeOf(caveat) }),
   ).flatMap((group) => {
     const first = group[0]!;
-    const kind = first.doubt === 'property' ? 'properties-ignored' : 'behaviour-not-modelled';
-    const features = group.map((caveat) => ({ ...caveat, description: messageAt(caveat, 'text') }));
-    return notesOn({ kind, features }, { title: first.program, at: placeOf(first) }, scenario);
+    const at = placeOf(first);
+    const mayCauseFailure = group.some((caveat) => mayExplain(caveat, at, result));
+    const observation: Observation =
+      first.doubt === 'property'
+        ? { kind: 'properties-ignored', names: group.map(({ name }) => name), mayCauseFailure }
+        : {
+            kind: 'behaviour-not-modelled',
+            descriptions: group.map((caveat) => messageAt(caveat, 'text')),
+            mayCauseFailure,
+          };
+    return notesOn(observation, { title: first.program, at }, scenario);
   });
 
   return withAddedNotes(result, [...ofBugs, ...ofDoubts]);
+}
+
+/**
+ * An ignored property may explain any failed step or check, and other behaviour only that of the step that met it.
+ * Neither explains a broken invariant, such as a lost write.
+ */
+function mayExplain(
+  { doubt, isLenient }: CaveatResult,
+  at: Span,
+  { failure }: ScenarioResult,
+): boolean {
+  if (!failure || isLenient || failure.kind === 'invariant') return false;
+  return doubt === 'property' || (failure.at.file === at.file && failure.at.line === at.line);
 }
 
 /** A daemon meets a property only at its next start, which is a later step. */

@@ -55,7 +55,7 @@ export function judgeSuspectNames(
     if (!suspect) return [];
     const waiver = waiverOf(warning);
     const notes = notesOn(
-      { kind: 'properties-ignored', features: [suspect] },
+      { kind: 'properties-ignored', names: [suspect.name] },
       { title: 'conf', at },
     );
     return waiver ? notes.map((note) => ({ ...note, waiver })) : notes;

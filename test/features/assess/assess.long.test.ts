@@ -104,7 +104,11 @@ describe('an ensemble', () => {
       ofRecovery: [{ key: 'tcpKeepAlive', file: 'etc/zoo.cfg', line: 4 }],
       harmless: 1,
     });
-    const { stdout } = await here.run('run', 'rows/ash-loses-power-while-it-leads.yaml', '--no-strict');
+    const { stdout } = await here.run(
+      'run',
+      'rows/ash-loses-power-while-it-leads.yaml',
+      '--no-strict',
+    );
     expect(stdout).toContain('ash served as the leader of ZooKeeper');
     expect(await here.assess('etc', '--only', 'power', '--limit', '5s')).toMatchObject({ code: 1 });
   });

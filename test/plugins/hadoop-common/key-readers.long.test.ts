@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { memoize } from '../../../core/base/util/maps.ts';
 import { keyCatalogue } from '../../../core/plugin/keys/key-catalogue.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { play, playAll } from '../../../features/test-api/play.ts';
 import type { HadoopKey } from '../../../plugins/hadoop-common/api.ts';
 import { changesOf, ROLES, registry, verdictOf } from '../../features/changes/known-keys.ts';
-import { play, playAll } from '../../support/play.ts';
 import { observeReads, programsReading } from '../keys/observe-reads.ts';
 import { DECLARED, GENERATED } from '../keys/scenarios.ts';
 import { covers, NOT_USED, READ_LATER } from '../keys/unread.ts';
@@ -31,7 +31,7 @@ const REHEARSED = /\/|^(MRAppMaster|YarnChild|RunJar)$/;
 const readsInShipped = memoize((names: readonly string[]) =>
   observeReads(async () => {
     for (const name of names) {
-      const runs = await playAll(`clusters/${name}.yaml`, { executor: 'inline' });
+      const runs = await playAll(`clusters/${name}.yaml`, { executor: 'inline', strict: false });
       for (const run of runs) run.expectPassed();
     }
   }),
@@ -41,7 +41,7 @@ const readsInShipped = memoize((names: readonly string[]) =>
 const observe = memoize(async (scenario: (typeof GENERATED)[number]) => {
   let noted: string[] = [];
   const reads = await observeReads(async () => {
-    const run = await play(scenario, { executor: 'inline' });
+    const run = await play(scenario, { executor: 'inline', strict: false });
     run.expectPassed();
     noted = (run.result.caveats ?? []).map(({ name }) => name);
   });

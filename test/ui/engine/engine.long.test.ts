@@ -99,7 +99,7 @@ describe.skipIf(NO_BROWSER)(`the engine${NO_BROWSER}`, () => {
     const bugs = [...THROWING, 'refusal', 'nothing'];
     for (const bug of bugs) {
       const scenario = scenarioWith(bug, `./${DESK}`);
-      const { result } = await playSource(scenario);
+      const { result } = await playSource(scenario, { strict: true });
       const found = await page.evaluate(async (text) => {
         await engine.open({ 'bug.yaml': text });
         return (await engine.run({ scenario: 0 })).result;

@@ -36,7 +36,7 @@ timeline:
 };
 
 test.skipIf(NO_BROWSER)(`each failure opens on its decisive facts${NO_BROWSER}`, async () => {
-  const words = ['run', '.', '--executor', 'inline', '--reporter', 'html'];
+  const words = ['run', '.', '--executor', 'inline', '--no-strict', '--reporter', 'html'];
   const { stdout: report } = await project(FILES).run(...words);
   const browser = await startBrowser();
   onTestFinished(() => browser.close());

@@ -47,7 +47,7 @@ describe.skipIf(NO_BROWSER)(`the layout of a run${NO_BROWSER}`, () => {
 
   test.each([5, 30, 200])('is clear with %i hosts', async (hosts) => {
     const here = project({ 'a.yaml': scenario(hosts) });
-    const report = await here.run('run', 'a.yaml', '--reporter', 'html');
+    const report = await here.run('run', 'a.yaml', '--no-strict', '--reporter', 'html');
     const page = await browser.open(report.stdout);
     const picture = page.locator('.picture');
     await picture.getByText('site west').first().waitFor();

@@ -19,6 +19,8 @@ import type { DeclaredCheck, RecordedSubject } from '../record.ts';
  * show that the fault was survived.
  */
 const CHECKS_OF_THE_PAST = ['log', 'file', 'measure'];
+/** These read events too, but only to find out the present state. */
+const CHECKS_OF_THE_PRESENT = ['cluster', 'znode'];
 
 export interface WatchableCheck {
   /** Its position in the list of all. */
@@ -91,7 +93,10 @@ export function declarationOf(
 function readsPresentState(leaf: Leaf, registry: Registry): boolean {
   const { expectation, options } = leaf;
   if (CHECKS_OF_THE_PAST.includes(expectation) || options.except !== undefined) return false;
-  return expectation === 'cluster' || eventKindsReadByChecks(registry, [leaf]).size === 0;
+  return (
+    CHECKS_OF_THE_PRESENT.includes(expectation) ||
+    eventKindsReadByChecks(registry, [leaf]).size === 0
+  );
 }
 
 /** `world` is a quiet copy of the view in which the check has passed. @throws SelectionError */

@@ -192,6 +192,25 @@ describe('on an ensemble', () => {
     expect((await play({ cluster: 'quorate/zookeeper', timeline })).verdict).toBe('fail');
   });
 
+  test('an ignored property may explain a failed check', async () => {
+    const cluster = {
+      extends: 'quorate/zookeeper',
+      conf: { 'zoo.cfg': { 'quorum.auth.enableSasl': true } },
+    };
+    const run = await play({ cluster, timeline: [{ expect: { count: ZK, is: 0 } }] });
+    expect(run.verdict).toBe('unknown');
+    expect(() => run.expectFailed('expectation')).toThrow('without a verdict');
+  });
+
+  test('a znode that survives a fault needs no `for`', async () => {
+    const timeline = [
+      { host: 'm1', run: 'zkCli.sh create /a' },
+      { fault: 'kill', process: `any follower ${ZK}` },
+      { expect: { znode: '/a', exists: true }, within: '5s' },
+    ];
+    (await play({ cluster: 'quorate/zookeeper', timeline })).expectPassed();
+  });
+
   test('a misspelt property that is let through counts as waived', async () => {
     const cluster = {
       extends: 'quorate/zookeeper',
