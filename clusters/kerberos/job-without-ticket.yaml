@@ -5,7 +5,6 @@ name: a job keeps running after its user's ticket expires
 cluster:
   extends: ./cluster.yaml
   plugins: [yarn-ha]
-  without: { warning: check/result-changed, because: the renewals go on for a while }
   conf:
     hdfs-site.xml: { dfs.namenode.delegation.token.renew-interval: 60000 }
     yarn-site.xml:

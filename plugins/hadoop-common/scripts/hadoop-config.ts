@@ -63,7 +63,6 @@ export async function hadoopConfig(sys: System, name: string): Promise<HadoopScr
   const parsed = parseArgs(sys, given);
   if ('code' in parsed) return parsed;
 
-  noteHadoop2(sys, parsed.args);
   if (parsed.confDir !== undefined) variables.set('HADOOP_CONF_DIR', parsed.confDir);
   variables.setDefault('HADOOP_CONF_DIR', `${home}/etc/hadoop`);
   variables.export('HADOOP_CONF_DIR');
@@ -73,6 +72,7 @@ export async function hadoopConfig(sys: System, name: string): Promise<HadoopScr
   const ended = await readEnvFiles(sys, name, variables);
   if (ended !== undefined) return { code: ended };
 
+  noteHadoop2(sys, parsed.args, variables);
   replaceFormerNames(sys, name, variables);
   init(sys, variables);
   const problem = checkJava(sys, variables.get('JAVA_HOME'));

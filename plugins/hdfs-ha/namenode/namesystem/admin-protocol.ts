@@ -81,6 +81,7 @@ export function createAdminHandlers(ns: Namesystem) {
       ns.sys.caveat({
         notModelled: 'hdfs dfsadmin -metasave',
         what: msg`[no-file-written] no file is written`,
+        isMinor: true,
       });
       return null;
     },
