@@ -1,4 +1,4 @@
-/** A link fault or a pause does harm only while it lasts, so one that is healed in the next instant has tested nothing. */
+/** A pause, or a fault of a link or disk, harms only while it lasts. One that is healed at once has tested nothing. */
 
 import type { Example, Rule } from '../rule.ts';
 
@@ -31,6 +31,11 @@ export function examples(): Example[] {
       shows: 'it follows a pause',
       scenario: healedAfter('{ fault: pause, process: leader QuorumPeerMain }'),
       gives: { says: '`pause` was healed before' },
+    },
+    {
+      shows: '`for` does not wait',
+      scenario: healedAfter('{ fault: disk, host: m1, is: full, for: 30s }'),
+      gives: { says: '`disk` was healed before' },
     },
     { shows: 'time passes', scenario: healedAfter(partition, '{ wait: 1s }'), gives: 'nothing' },
     {

@@ -16,7 +16,7 @@ export const unusedWaiver: Rule = {
   effect: 'informs',
   isAboutAllRuns: true,
   message: 'nothing needed the waiver of `{name}`',
-  hint: 'Remove it, so that it cannot hide a later note.',
+  hint: 'Remove it, so that it cannot hide a later note. If its step uses a file that other steps use too, add it to those instead.',
 
   judge: {
     waiver: ({ name, isUsed }) => (isUsed ? 'withdrawn' : { facts: { name } }),

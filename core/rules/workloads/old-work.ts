@@ -22,24 +22,35 @@ export const oldWork: Rule = {
 };
 
 export function examples(): Example[] {
-  const afterKill = (process: string) => `
+  const after = (step: string, check = '{ measure: w.acknowledged-writes, is: at least 1 }') => `
     workloads: { w: { workload: zookeeper/counters, host: c1, every: 1s } }
     timeline:
       - { wait: 5s }
-      - { fault: kill, process: ${process} }
+      - ${step}
       - { wait: 10s }
-      - { expect: { measure: w.acknowledged-writes, is: at least 1 } }
+      - { expect: ${check} }
       - { heal: everything }
   `;
+  const killAll = '{ fault: kill, process: each QuorumPeerMain }';
   return [
     {
       shows: 'no server is left',
-      scenario: afterKill('each QuorumPeerMain'),
+      scenario: after(killAll),
       gives: { says: 'only operations from before the last fault' },
     },
     {
+      shows: 'a command stops one server after another',
+      scenario: after('{ host: [m1, m2], run: zkServer.sh stop }'),
+      gives: { says: 'only operations from before' },
+    },
+    {
+      shows: 'the check is negated',
+      scenario: after(killAll, '{ not: { measure: w.acknowledged-writes, is: 0 } }'),
+      gives: { says: 'only operations from before' },
+    },
+    {
       shows: 'the writes go on',
-      scenario: afterKill('any follower QuorumPeerMain'),
+      scenario: after('{ fault: kill, process: any follower QuorumPeerMain }'),
       gives: 'nothing',
     },
   ];

@@ -8,8 +8,8 @@ import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts
 import { monitoredChecks } from '../../scenario/monitors.ts';
 import { withRulings } from './notes-of-file.ts';
 
-/** A lone `sleep` or `true`, or a single line that ends with `|| true` or `; true`, and does not call `exit`. */
-const ALWAYS_SUCCEEDS = /^(sleep [\w.]+|(?!.*\bexit\b)(.*(\|\||;) *)?true)$/;
+/** A single line without `exit` that is, or ends after `||` or `;` with, a plain `true`, `sleep` or `echo`. */
+const ALWAYS_SUCCEEDS = /^(?!.*\bexit\b)(.*(\|\||;) *)?(true|sleep [\w.]+|echo [\w .]+)$/;
 
 interface InvocationFacts {
   readonly isSweep: boolean;

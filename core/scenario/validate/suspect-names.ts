@@ -1,6 +1,6 @@
 /**
  * Judges the unknown properties and classes that a user has written into a scenario or cluster file. A typo is an error.
- * Any other name may be a real one that Quorate does not know, so the run goes ahead, but cannot pass.
+ * Another name that resembles a known one, or may matter, can be real, so the run goes ahead, but cannot pass.
  *
  * The same name in a configuration file is a fact about the cluster, and only gets a warning. The cluster's `without`
  * turns off that warning and the error, and waives the doubt.

@@ -8,7 +8,8 @@ import type { StepView } from '../view/step-view.ts';
 /** When the timeline's last fault began, or its last command that has stopped or paused a daemon. Faults in a row count as one. */
 export function lastFaultUs({ faultState, timeline, startedAt }: RunContext): number | undefined {
   const ofFaults = faultState.injected.values().map(({ injectedUs }) => injectedUs);
-  const times = [...ofFaults, ...faultState.disruptiveCommandsUs]
+  const ofCommands = faultState.disruptiveCommands.map(({ beganUs }) => beganUs);
+  const times = [...ofFaults, ...ofCommands]
     .filter((timeUs) => timeUs >= startedAt)
     .sort((a, b) => a - b);
   return times.findLast((timeUs, at) => at === 0 || timeUs > times[at - 1]! + timeline.roundTripUs);

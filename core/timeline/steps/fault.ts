@@ -115,8 +115,10 @@ function healFault(
   const { timeline } = context;
   if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
 
-  const isBrief = handle.beganAt !== undefined && timeline.now - handle.beganAt < INSTANT_US;
-  if (isBrief && step.lasts === undefined && harmsOnlyWhileActive(sent))
+  // A brief `for` is meant, but a `heal` that cuts a longer one short is not.
+  const briefUs = Math.min(INSTANT_US, step.lasts ?? INSTANT_US);
+  const isBrief = handle.beganAt !== undefined && timeline.now - handle.beganAt < briefUs;
+  if (isBrief && harmsOnlyWhileActive(sent))
     context.observe({ kind: 'fault-healed-at-once', fault: step.fault }, step);
 
   handle.endedAt = timeline.now;

@@ -47,7 +47,7 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
   }
 
   if (!daemonsBefore.isSubsetOf(runningDaemons(context)))
-    context.faultState.disruptiveCommandsUs.push(beganUs);
+    context.faultState.disruptiveCommands.push({ beganUs, endedUs: context.timeline.now });
 
   const lastRun = runs.find(({ host }) => host === results.at(-1)?.host);
   if (lastRun)

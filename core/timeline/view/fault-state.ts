@@ -52,8 +52,8 @@ export class FaultState {
   readonly disks: HeldTargets<DiskFault>;
   /** By host. */
   readonly clockRatesPpm: HeldTargets<number>;
-  /** When each command began that has stopped or paused a daemon. */
-  readonly disruptiveCommandsUs: number[] = [];
+  /** The commands that have stopped or paused a daemon. */
+  readonly disruptiveCommands: { readonly beganUs: number; readonly endedUs: number }[] = [];
   private readonly clockShifts: { host: string; fault: string; offsetMs: number }[] = [];
 
   /** Faults are rare, so they share one `TrackedPart`: any change invalidates every check that read any fault state. */

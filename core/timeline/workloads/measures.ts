@@ -105,7 +105,9 @@ export class Measures {
   }
 
   private isZeroSince(measure: string, fromUs: number): boolean {
-    const measurement = this.read(measure, periodSince(fromUs));
+    // Clients still get through while a command stops one server after another.
+    const stoppedUs = this.context.faultState.disruptiveCommands.at(-1)?.endedUs ?? fromUs;
+    const measurement = this.read(measure, periodSince(Math.max(fromUs, stoppedUs)));
     return 'missing' in measurement || measurement.value === 0;
   }
 

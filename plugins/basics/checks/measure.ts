@@ -19,6 +19,8 @@ import {
   type Text,
 } from '../../../core/plugin/internal.ts';
 
+const TOTAL_OF_WORK = /\.(ops|acknowledged|acknowledged-writes)$/;
+
 export const measure = defineExpectation({
   summary: 'Checks a workload or plugin metric, over all or part of the timeline',
   options: {
@@ -126,15 +128,15 @@ function doubtAbout(
   if (restsOnReads && isPeriodLimited)
     return doubtOf('unknown', { kind: 'counted-only-reads', measure });
 
-  if (holds === true && isWorkSoFar(measure, is) && measured.isOld?.())
+  const restsOnWork = TOTAL_OF_WORK.test(measure) && world.test(is, 0) !== holds;
+  if (restsOnWork && measured.isOld?.())
     return doubtOf('unknown', { kind: 'counted-only-old-work', measure });
   return undefined;
 }
 
 /** A workload that has done a stated amount of work goes on to do more. */
 function isWorkSoFar(measure: string, matcher: Matcher): boolean {
-  const isAmount = /\.(ops|acknowledged|acknowledged-writes)$/.test(measure);
-  return isAmount && matcher.kind === 'quantity' && matcher.min > 0;
+  return TOTAL_OF_WORK.test(measure) && matcher.kind === 'quantity' && matcher.min > 0;
 }
 
 function allowsOnlyZero(matcher: Matcher): boolean {

@@ -156,6 +156,7 @@ test('a waiver on one use of a file does not cover another', async () => {
 test.each([
   ['run: sleep 30', 'unknown'],
   ['run: false || true', 'unknown'],
+  ['run: false || echo failed', 'unknown'],
   ['run: hostname, exit: any', 'unknown'],
   ['run: hostname, exit: any, expect: m1', 'pass'],
   ['run: hostname', 'pass'],
@@ -195,7 +196,7 @@ describe('on an ensemble', () => {
   test('an ignored property may explain a failed check', async () => {
     const cluster = {
       extends: 'quorate/zookeeper',
-      conf: { 'zoo.cfg': { 'quorum.auth.enableSasl': true } },
+      conf: { 'zoo.cfg': { tcpKeepAlive: true } },
     };
     const run = await play({ cluster, timeline: [{ expect: { count: ZK, is: 0 } }] });
     expect(run.verdict).toBe('unknown');
@@ -220,4 +221,14 @@ describe('on an ensemble', () => {
     const { result } = await play({ cluster, timeline: [{ expect: { cluster: 'led' } }] });
     expect(result).toMatchObject({ passed: true, waived: [{ because: 'production has it' }] });
   });
+});
+
+test.each([
+  ['true', 'pass'],
+  ['echo m2 > $HADOOP_HOME/etc/hadoop/slaves', 'unknown'],
+])('`stop-dfs.sh` on Hadoop 2 after `%s` gives %s', async (prepare, verdict) => {
+  const hosts = { m1: { roles: ['NameNode', 'DataNode'] } };
+  const timeline = [prepare, 'stop-dfs.sh'].map((run) => ({ host: 'm1', run }));
+  const run = await play({ cluster: { software: { hadoop: '2.7.7' }, hosts }, timeline });
+  expect(run.verdict, run.report()).toBe(verdict);
 });

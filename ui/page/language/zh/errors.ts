@@ -624,7 +624,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/unused-waiver': [
     '没有任何提示用到对 `{name}` 的豁免',
-    '请删除它，以免它掩盖以后出现的提示。',
+    '请删除它，以免它掩盖以后出现的提示。如果它所在的步骤引用了其他步骤也引用的文件，请改为给那些步骤也加上它。',
   ],
   'check/unused-param': [
     '没有任何地方使用参数 `{name}`，所以它的值不起作用',
