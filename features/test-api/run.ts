@@ -189,7 +189,8 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
 
     // A test of a plugin may expect a doubt, but only by its own code.
     const namesDoubt = by === failure.by && (failure.kind === 'strict' || provesNothing(failure));
-    if (this.verdict === 'unknown' && !namesDoubt) {
+    const isUnproved = by === undefined ? this.verdict === 'unknown' : failure.isUnknown;
+    if (isUnproved && !namesDoubt) {
       const message = `${this.name} should have failed, but ended without a verdict, by \`${failure.by}\``;
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
     }

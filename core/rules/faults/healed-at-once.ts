@@ -1,4 +1,7 @@
-/** A pause, or a fault of a link or disk, harms only while it lasts. One that is healed at once has tested nothing. */
+/**
+ * A pause, or a fault of a link or disk, harms only while it lasts. One that is healed at once has tested nothing. If a
+ * check comes in between, the watch judges that instead.
+ */
 
 import type { Example, Rule } from '../rule.ts';
 

@@ -61,12 +61,14 @@ function checksOf(scenario: ScenarioModel): Observation<'scenario-checks'> {
   );
   // Without a fault, this is -1, so the slice below covers all steps.
   const firstFaultIndex = steps.findIndex(({ verb }) => verb === 'fault');
-  const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(canFail);
+  // Without a fault, any command shows at least that the cluster has started.
+  const isCheck = (step: Step) => canFail(step) || (firstFaultIndex < 0 && step.verb === 'run');
+  const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(isCheck);
 
   return {
     kind: 'scenario-checks',
     hasSteps: timeline.length > 0,
-    hasCheckAfterFault: steps.slice(firstFaultIndex + 1).some(canFail),
+    hasCheckAfterFault: steps.slice(firstFaultIndex + 1).some(isCheck),
     hasOtherChecks: Boolean(fails) || monitors.length + finalChecks.length + seedLimits.length > 0,
   };
 }

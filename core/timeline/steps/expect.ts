@@ -21,6 +21,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
   const signal = context.signals.take(step, scope, sinceTime(running));
   const { recording } = signal;
   const beganAt = context.timeline.now;
+  context.faultState.lastCheckedUs = beganAt;
   try {
     const { window, decision } = await signal.decided;
     if (decision.kind !== 'held') throw missFailure(running, signal, decision, window);

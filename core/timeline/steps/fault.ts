@@ -117,8 +117,9 @@ function healFault(
 
   // A brief `for` is meant, but a `heal` that cuts a longer one short is not.
   const briefUs = Math.min(INSTANT_US, step.lasts ?? INSTANT_US);
-  const isBrief = handle.beganAt !== undefined && timeline.now - handle.beganAt < briefUs;
-  if (isBrief && harmsOnlyWhileActive(sent))
+  const { beganAt = Number.NEGATIVE_INFINITY } = handle;
+  const isUnseen = timeline.now - beganAt < briefUs && context.faultState.lastCheckedUs <= beganAt;
+  if (isUnseen && harmsOnlyWhileActive(sent))
     context.observe({ kind: 'fault-healed-at-once', fault: step.fault }, step);
 
   handle.endedAt = timeline.now;

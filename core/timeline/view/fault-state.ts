@@ -54,6 +54,8 @@ export class FaultState {
   readonly clockRatesPpm: HeldTargets<number>;
   /** The commands that have stopped or paused a daemon. */
   readonly disruptiveCommands: { readonly beganUs: number; readonly endedUs: number }[] = [];
+  /** When the last `expect` began, and so saw the faults that were active. */
+  lastCheckedUs = Number.NEGATIVE_INFINITY;
   private readonly clockShifts: { host: string; fault: string; offsetMs: number }[] = [];
 
   /** Faults are rare, so they share one `TrackedPart`: any change invalidates every check that read any fault state. */

@@ -74,7 +74,7 @@ describe('a project', () => {
   test('gets a configuration file, unless the folder already has one', async () => {
     await here('init');
     expect((await here('run', '--print-config')).stdout).toMatch(
-      /executor +inline +quorate\.config\.yaml/,
+      /uptime +1m\.\.10m +quorate\.config\.yaml/,
     );
     mkdirSync(join(folder, 'own'));
     writeFileSync(join(folder, 'own', '.quoraterc'), 'bail: true\n');

@@ -160,8 +160,8 @@ test.each([
   ['run: hostname, exit: any', 'unknown'],
   ['run: hostname, exit: any, expect: m1', 'pass'],
   ['run: hostname', 'pass'],
-])('a scenario whose only check is `%s` gives %s', async (step, verdict) => {
-  const { folder } = project(scenario(`[{ host: m1, ${step} }]`));
+])('a scenario whose only check after a fault is `%s` gives %s', async (step, verdict) => {
+  const { folder } = project(scenario(`[{ fault: power-off, host: m2 }, { host: m1, ${step} }]`));
   expect((await play('s.yaml', { folder })).verdict).toBe(verdict);
 });
 

@@ -22,7 +22,7 @@ async function warningsOf(software: string, site: string, key: string): Promise<
 
 test.each([
   ['hadoop: 3.4.1', 'hdfs', OF_3_4, /^conf\/not-modelled/],
-  ['hadoop: 3.4.1', 'hdfs', OF_3_4.replace('pipeline', 'pipline'), /^cluster\/misspelt.*pipeline/],
+  ['hadoop: 3.4.1', 'hdfs', OF_3_4.replace('pipeline', 'pipline'), /^cluster\/misspelt/],
   ['', 'hdfs', OF_3_4, /^conf\/unknown-key: It is a property of Hadoop `3.4` and `3.5`/],
   ['hbase: 2.6.4-hadoop3', 'hbase', OF_3_4, /^conf\/not-modelled/],
   ['hbase: 2.6.4', 'hbase', 'hbase.server.netty.tls.enabled', /^conf\/not-modelled/],

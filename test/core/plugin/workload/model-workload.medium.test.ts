@@ -320,7 +320,7 @@ const outage = (fault: string, host: string[]) => [
 test.each<[string[], Setup]>([
   [[], { steps: outage('pause', ['s1']) }],
   [
-    ['check/no-write-after-fault'],
+    ['check/healed-at-once', 'check/no-write-after-fault'],
     { steps: [{ fault: 'partition', between: ['c1', 's1'] }, { heal: 'all' }] },
   ],
   [['check/server-not-back'], { steps: outage('pause', ['s1']), workload: refusesLater }],
