@@ -140,6 +140,8 @@ export interface DeclaredCheck {
    * Whether the check reads the cluster's current state, so that by staying true it shows that a fault was survived.
    */
   readonly claimsSurvival: boolean;
+  /** Whether it waits for something new, so that having been true all along proves nothing. */
+  readonly claimsChange: boolean;
 }
 
 export interface RecordedSubject extends CheckSubject {

@@ -92,7 +92,9 @@ function observationOfStep(
   // With `since`, the window may be that of an earlier fault, or of a fault that commands have followed.
   const isAboutFault =
     awaitedFromUs >= disruption.beganUs && (followsFault || awaitedFromUs <= disruption.endedUs);
-  const claimsSurvival = judged.every((each) => each.check.claimsSurvival);
+  const claimsSurvival =
+    judged.some((each) => each.check.claimsSurvival) &&
+    !judged.some((each) => each.check.claimsChange);
   return isAboutFault ? { kind: 'recovery-watched', ...facts, claimsSurvival } : undefined;
 }
 

@@ -18,7 +18,7 @@ import type { DeclaredCheck, RecordedSubject } from '../record.ts';
  * An old log line or an operation from before the fault satisfies these checks for ever, so by staying true they do not
  * show that the fault was survived.
  */
-const CHECKS_OF_THE_PAST = ['log', 'file', 'measure'];
+const CHECKS_OF_THE_PAST = ['log', 'event', 'measure'];
 /** These read events too, but only to find out the present state. */
 const CHECKS_OF_THE_PRESENT = ['cluster', 'znode'];
 
@@ -54,6 +54,7 @@ export function declarationOfQuery(step: Step, id: number): DeclaredCheck {
     isCombined: false,
     readsMeasure: false,
     claimsSurvival: false,
+    claimsChange: false,
   };
 }
 
@@ -85,16 +86,21 @@ export function declarationOf(
     forUs: step?.verb === 'expect' ? step.throughout : undefined,
     isCombined: check.kind !== 'check',
     readsMeasure: leaves([check]).some(({ expectation }) => expectation === 'measure'),
-    claimsSurvival: leaves([check]).every((leaf) => readsPresentState(leaf, registry)),
+    claimsSurvival: leaves([check]).some((leaf) => readsPresentState(leaf, registry)),
+    claimsChange: leaves([check]).some(awaitsChange),
   };
 }
 
 /** With `except`, the author expects a takeover, which has not happened if the check was true all along. */
+function awaitsChange({ expectation, options }: Leaf): boolean {
+  return CHECKS_OF_THE_PAST.includes(expectation) || options.except !== undefined;
+}
+
+/** A file may be data that must survive, or a marker that is to appear. Only the other checks of its step can tell. */
 function readsPresentState(leaf: Leaf, registry: Registry): boolean {
-  const { expectation, options } = leaf;
-  if (CHECKS_OF_THE_PAST.includes(expectation) || options.except !== undefined) return false;
+  if (awaitsChange(leaf) || leaf.expectation === 'file') return false;
   return (
-    CHECKS_OF_THE_PRESENT.includes(expectation) ||
+    CHECKS_OF_THE_PRESENT.includes(leaf.expectation) ||
     eventKindsReadByChecks(registry, [leaf]).size === 0
   );
 }

@@ -212,6 +212,18 @@ describe('on an ensemble', () => {
     (await play({ cluster: 'quorate/zookeeper', timeline })).expectPassed();
   });
 
+  test.each([
+    [{ znode: '/zookeeper' }, 'pass'],
+    [{ file: '/etc/hostname', host: 'c1' }, 'unknown'],
+    [{ count: `leader ${ZK}`, except: 'c1', is: 1 }, 'unknown'],
+  ])('an old file beside %j gives %s', async (other, verdict) => {
+    const timeline = [
+      { fault: 'kill', process: `any follower ${ZK}` },
+      { expect: [{ file: '/etc/hosts', host: 'c1' }, other], within: '5s' },
+    ];
+    expect((await play({ cluster: 'quorate/zookeeper', timeline })).verdict).toBe(verdict);
+  });
+
   test('a misspelt property that is let through counts as waived', async () => {
     const cluster = {
       extends: 'quorate/zookeeper',
