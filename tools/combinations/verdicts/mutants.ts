@@ -248,7 +248,8 @@ function checkBeforeFault(dice: Dice, system: System): Pair {
 /** The daemon stays down, so only the line of an earlier start can match. */
 function neverRestart(dice: Dice, system: System): Pair {
   const claim = drawRestartClaim(dice, system);
-  const fault = dice.pick(['kill', 'stop']);
+  // Not `stop`: a ResourceManager that shuts down logs its transition to standby once more.
+  const fault = dice.pick(['kill', 'pause']);
   return pairOf(claim, { faults: claim.faults.map((restart) => ({ ...restart, fault })) });
 }
 
