@@ -1,6 +1,7 @@
 /**
  * A pause, or a fault of a link or disk, harms only while it lasts. One that is healed at once has tested nothing. If a
- * check comes in between, the watch judges that instead.
+ * check comes in between, the watch judges that instead. A fault with `if possible`, as in a saved finding, need not
+ * have an effect.
  */
 
 import type { Example, Rule } from '../rule.ts';
@@ -39,6 +40,11 @@ export function examples(): Example[] {
       shows: '`for` does not wait',
       scenario: healedAfter('{ fault: disk, host: m1, is: full, for: 30s }'),
       gives: { says: '`disk` was healed before' },
+    },
+    {
+      shows: 'it has `if possible`',
+      scenario: healedAfter('{ fault: partition, between: [m1, rest], if possible: true }'),
+      gives: 'nothing',
     },
     { shows: 'time passes', scenario: healedAfter(partition, '{ wait: 1s }'), gives: 'nothing' },
     {

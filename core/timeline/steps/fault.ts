@@ -119,7 +119,7 @@ function healFault(
   const briefUs = Math.min(INSTANT_US, step.lasts ?? INSTANT_US);
   const { beganAt = Number.NEGATIVE_INFINITY } = handle;
   const isUnseen = timeline.now - beganAt < briefUs && context.faultState.lastCheckedUs <= beganAt;
-  if (isUnseen && harmsOnlyWhileActive(sent))
+  if (isUnseen && !step.orSkip && harmsOnlyWhileActive(sent))
     context.observe({ kind: 'fault-healed-at-once', fault: step.fault }, step);
 
   handle.endedAt = timeline.now;

@@ -38,7 +38,8 @@ describe('a failure that takes two faults', () => {
         'out/here/less.yaml',
         scenario!.text.replace(new RegExp(`  - (\\{ )?fault: ${kind}.*\\n(    .*\\n)*`), ''),
       );
-      expect(await here.run('run', 'out/here/less.yaml')).toMatchObject({ code: 0 });
+      const { code, stdout } = await here.run('run', 'out/here/less.yaml');
+      expect(code, stdout).toBe(0);
     }
     expect(coverage.states.QuorumPeerMain).toMatchObject({
       observer: 0,
