@@ -249,8 +249,8 @@ function checkBeforeFault(dice: Dice, system: System): Pair {
 function neverRestart(dice: Dice, system: System): Pair {
   const claim = drawRestartClaim(dice, system);
   // Not `stop`: a ResourceManager that shuts down logs its transition to standby once more.
-  const fault = dice.pick(['kill', 'pause']);
-  return pairOf(claim, { faults: claim.faults.map((restart) => ({ ...restart, fault })) });
+  const faults = claim.faults.map((restart) => ({ ...restart, fault: 'kill' }));
+  return pairOf(claim, { faults });
 }
 
 /** The client ends before the fault, so its metrics say nothing about what the fault does to clients. */
