@@ -79,7 +79,7 @@ function textOf(scenario: PlainScenario): string {
 /** Undefined if the scenario is invalid, which is reported with its line before anything runs. */
 async function tryToPlay(text: string, file: string): Promise<PlayedRun | undefined> {
   try {
-    return await play(text, { folder: dirname(file) });
+    return await play(text, { folder: dirname(file), strict: false });
   } catch (error) {
     if (error instanceof WrongScenario) return undefined;
     throw error;

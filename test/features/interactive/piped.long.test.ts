@@ -60,7 +60,7 @@ describe('a saved session', () => {
       const parameters = [CLUSTER, '--seed', '7', '--executor', executor];
       const { trace, ...ended } = await shell([...LONG_SESSION, `:save! ${file}`], parameters);
       expect(ended).toMatchObject({ code: 1, stderr: '' });
-      traces.push(trace, await traceOf(file, '--executor', executor));
+      traces.push(trace, await traceOf(file, '--executor', executor, '--no-strict'));
     }
     expect(traces).toEqual(traces.map(() => expect.stringMatching(/^[0-9a-f]{64}$/)));
     expect(new Set(traces).size).toBe(1);

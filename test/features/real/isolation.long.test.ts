@@ -34,7 +34,7 @@ function run(timeline: readonly unknown[], environment: NodeJS.ProcessEnv = {}) 
     XDG_CACHE_HOME: join(folder, 'cache'),
     ...environment,
   };
-  return start(['run', file, '--executor', 'real'], own);
+  return start(['run', file, '--executor', 'real', '--no-strict'], own);
 }
 
 async function passes(

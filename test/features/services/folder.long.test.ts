@@ -61,7 +61,7 @@ test('a run that a note fails keeps its reason, faults, commands and data, but n
 
   const summary = read('README.md');
   expect(summary).toContain('\\<b\\>bold\\</b\\>: not proved');
-  expect(summary).toContain('check/real-disk');
+  expect(summary).toContain('loses no unsynced data');
   expect(summary).toContain('UTC+05:30');
   expect(summary).toMatch(/\n[\d:.]{12} to [\d:.]{12}: killed Member on s1 with SIGKILL\n/);
   expect(summary).toContain('echo s1 is up');

@@ -177,7 +177,7 @@ test('packets that a delay has dropped get a note, which only informs', async ()
     { hosts: { s1: { ip: '10.1.1.1' }, c1: {} } },
   );
   const dropped = notes.filter(({ code }) => code === 'check/delay-dropped-packets');
-  expect(dropped.map(({ effect }) => effect)).toEqual([Number.POSITIVE_INFINITY]);
+  expect(dropped.map(({ effect }) => effect)).toEqual(['informs']);
 });
 
 test('a host without power is silent, and keeps its data and its faults', () =>
