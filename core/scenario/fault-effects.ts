@@ -61,11 +61,11 @@ export function effectsOf(sent: readonly SentCommand[]): FaultEffect[] {
 
 /** Whether the commands only impair links or disks, or pause processes, which leaves no trace if it ends at once. */
 export function harmsOnlyWhileActive(sent: readonly SentCommand[]): boolean {
-  const isPassing = ({ control }: SentCommand) =>
+  const isReversible = ({ control }: SentCommand) =>
     control.verb === 'link' ||
     control.verb === 'disk' ||
     (control.verb === 'signal' && control.signal === 'STOP');
-  return sent.length > 0 && sent.every(isPassing);
+  return sent.length > 0 && sent.every(isReversible);
 }
 
 interface FaultOptions {

@@ -5,7 +5,10 @@ import type { Check, Leaf } from '../../scenario/step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepView } from '../view/step-view.ts';
 
-/** When the timeline's last fault began, or its last command that has stopped or paused a daemon. Faults in a row count as one. */
+/**
+ * Returns when the timeline's last fault began. A command that stops or pauses a daemon counts as a fault, and faults
+ * in a row count as one.
+ */
 export function lastFaultUs({ faultState, timeline, startedAt }: RunContext): number | undefined {
   const ofFaults = faultState.injected.values().map(({ injectedUs }) => injectedUs);
   const ofCommands = faultState.disruptiveCommands.map(({ beganUs }) => beganUs);

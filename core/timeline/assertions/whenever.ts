@@ -22,6 +22,7 @@ import { lastFaultUs } from './new-lines.ts';
 import { observeDoubts, observeMonitored } from './signal-observations.ts';
 import { SignalRecording } from './signal-recording.ts';
 
+/** How long before a trigger the log line that announces it may have been written. */
 const ANNOUNCEMENT_US = 1 * SECOND;
 
 export type MonitorContext = RunContext & {
@@ -39,7 +40,6 @@ export class WheneverMonitor {
   /** The pairs of check and host for which the condition holds. Undefined while it does not hold. */
   private holdsOn: readonly string[] | undefined;
   private verdict: Verdict<Truth> | undefined;
-
   private lastTriggerUs = Number.NEGATIVE_INFINITY;
 
   /** `group` is the path of the group that has the rule. @throws SelectionError */
