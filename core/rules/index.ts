@@ -65,6 +65,7 @@ import { didNotLast } from './watch/did-not-last.ts';
 import { falseLater } from './watch/false-later.ts';
 import { notVerified } from './watch/not-verified.ts';
 import { resultChanged } from './watch/result-changed.ts';
+import { staleAnswer } from './watch/stale-answer.ts';
 import { temporaryResult } from './watch/temporary-result.ts';
 import { deadClient } from './workloads/dead-client.ts';
 import { lossExcused } from './workloads/loss-excused.ts';
@@ -140,6 +141,7 @@ export const CORE_RULES = [
   falseLater,
   notVerified,
   resultChanged,
+  staleAnswer,
   temporaryResult,
   deadClient,
   lossExcused,

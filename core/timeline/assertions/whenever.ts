@@ -16,6 +16,8 @@ import { windowFrom } from '../temporal/within.ts';
 import type { TimelineHooks } from '../timeline-mode.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
+import type { AnswerWatch } from '../watch/recorder/answer-watch.ts';
+import type { RunWatch } from '../watch/recorder/run-watch.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import { describeMiss } from './missed-window.ts';
 import { lastFaultUs } from './new-lines.ts';
@@ -27,6 +29,7 @@ const ANNOUNCEMENT_US = 1 * SECOND;
 
 export type MonitorContext = RunContext & {
   readonly hooks: TimelineHooks;
+  readonly runWatch?: Pick<RunWatch, 'watchAnswer'> | undefined;
 };
 
 const FOLLOWING = { isMonitored: true, follows: true };
@@ -35,6 +38,7 @@ export class WheneverMonitor {
   readonly condition: SignalRecording;
   private readonly label: string;
   private readonly world: StepView;
+  private readonly answerWatch: AnswerWatch | undefined;
   private readonly answers: Promise<void>[] = [];
   private openWindows = 0;
   /** The pairs of check and host for which the condition holds. Undefined while it does not hold. */
@@ -54,6 +58,7 @@ export class WheneverMonitor {
     this.world = context.stepView({ names }, this.label, timeline.now);
     this.world.measuring = 'so far';
     this.world.newFromUs = timeline.now;
+    this.answerWatch = context.runWatch?.watchAnswer(rule, this.world.copy());
 
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new SignalRecording(timeline, run, {
@@ -139,6 +144,7 @@ export class WheneverMonitor {
     this.openWindows--;
 
     if (decision.kind === 'held') {
+      this.answerWatch?.onAnswered(window);
       context.hooks.onChecksPassed?.(rule.answer, world, time);
       observeDoubts(context.observe, recording.doubtsIn(decision.at, decision.at));
       return recording.close();

@@ -8,15 +8,18 @@
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Subject } from '../../../rules/judge.ts';
 import type { Step } from '../../../scenario/model.ts';
+import type { Whenever } from '../../../scenario/step-parts.ts';
 import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
 import type { FailureReason } from '../../failure-draft.ts';
 import type { RunObserver } from '../../observer.ts';
 import type { PassedChecks, StepOutcome } from '../../outcome.ts';
 import type { StepScope } from '../../step-scope.ts';
 import type { BoundNames } from '../../view/names.ts';
+import type { StepView } from '../../view/step-view.ts';
 import { isSignalNeeded, runNeededUntilUs } from '../judge/needs.ts';
 import { selectWatch, type Watch } from '../judge/select-watch.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
+import { AnswerWatch } from './answer-watch.ts';
 import type { CheckRecording } from './check-recording.ts';
 import { Recorder } from './recorder.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -34,6 +37,7 @@ export class RunWatch implements RunObserver {
   private isInOvertime = false;
   private readonly recorder: Recorder;
   private readonly followed = new Set<Followed>();
+  private readonly answers: AnswerWatch[] = [];
   private earliestEndUs = 0;
   private finalRecord: WatchRecord | undefined;
 
@@ -49,7 +53,11 @@ export class RunWatch implements RunObserver {
   }
 
   get needsOvertime(): boolean {
-    return this.earliestEndUs > this.context.timeline.now || this.unfinishedCheck !== undefined;
+    return (
+      this.earliestEndUs > this.context.timeline.now ||
+      this.answers.some(({ isPending }) => isPending) ||
+      this.unfinishedCheck !== undefined
+    );
   }
 
   /** A check that has passed, but has not been recorded for long enough. */
@@ -66,6 +74,13 @@ export class RunWatch implements RunObserver {
     }
     this.followed.clear();
     this.finalRecord = structuredClone(this.recorder.record);
+  }
+
+  /** Begins to watch the answer of a rule. Undefined if this run has no short watch. */
+  watchAnswer(rule: Whenever, world: StepView): AnswerWatch | undefined {
+    if (!this.profile.hasShortWatch) return undefined;
+    this.answers.push(new AnswerWatch(this.context, rule, world));
+    return this.answers.at(-1);
   }
 
   /** Asks for overtime until then, whether or not a check needs it. */

@@ -18,7 +18,7 @@ import type { DeclaredCheck, RecordedSubject } from '../record.ts';
  * An old log line or an operation from before the fault satisfies these checks for ever, so by staying true they do not
  * show that the fault was survived.
  */
-const CHECKS_OF_THE_PAST = ['log', 'event', 'measure'];
+export const CHECKS_OF_THE_PAST = ['log', 'event', 'measure'];
 /** These read events too, but only to find out the present state. */
 const CHECKS_OF_THE_PRESENT = ['cluster', 'znode'];
 

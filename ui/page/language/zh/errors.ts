@@ -574,6 +574,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '命令给出了预期的结果，但在 {time} 后重复执行时不再如此：{saw}',
     '要查看原因，请先 `wait` 这么久，再重复这一步。如果这一变化符合预期，请以一个期待它的步骤结束时间线。',
   ],
+  'check/stale-answer': [
+    '`then` 在触发之前就已成立，随后变为不成立，到 `within` 期满时仍不成立：{saw}',
+    '请查明集群为何没有及时恢复。如果 `then` 只针对触发的那一刻，请缩短 `within`。',
+  ],
   'check/old-work': [
     '`{measure}` 只统计到了最后一次故障之前的操作',
     '请用 `as` 给故障命名，并加上带该名字的 `since`。如果要检查之前的操作，请把检查移到故障之前。',
