@@ -39,7 +39,7 @@ export function isWaivedEverywhere({ waivers = [] }: HasWaivers, code: string): 
   return waivers.some((waiver) => waiver.code === code && !waiver.covers);
 }
 
-function contains(part: Span, { file, line, column }: Span): boolean {
+export function contains(part: Span, { file, line, column }: Span): boolean {
   const offset = column - part.column;
   return (
     part.file === file && part.line === line && offset >= 0 && offset < Math.max(1, part.length)

@@ -16,6 +16,7 @@ import { Supervisor } from './actions/supervisor.ts';
 import { Terminals } from './actions/terminals.ts';
 import { collectChecks, eventKindsReadByChecks } from './assertions/check-needs.ts';
 import { ClientEvidence } from './assertions/client-evidence.ts';
+import { recordDisruptiveJobs } from './assertions/disruptive-jobs.ts';
 import { FaultEffectChecker } from './assertions/effects.ts';
 import { exerciseGoalObserver } from './assertions/exercise-goals.ts';
 import type { LocatedFailure } from './assertions/expected-failure.ts';
@@ -129,6 +130,7 @@ export class TimelineRun implements RunnerContext {
       () => this.currentAt,
       (commandLine) => this.clientEvidence.commandStarted(commandLine),
     );
+    recordDisruptiveJobs(this, this.jobs);
     this.changingSteps = new ChangingSteps(timeline, this.jobs, registry);
     const jobDisruptions = new JobDisruptions(this, this.jobs);
     this.stepOrder = new StepOrder(stepsAfterSetup(scenario));

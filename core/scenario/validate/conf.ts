@@ -169,7 +169,8 @@ function checkProperty(
     reporter.warning(notModelledWarning(file, key, keyAt));
   } else if (!type && !file.closed && !file.reads?.(key)) {
     const meant = intendedKey(file, key);
-    if (meant === undefined) return;
+    // A file with `reads` knows all of its keys, so one that a scenario sets beyond those probably tests nothing.
+    if (meant === undefined && !(isByHand && file.reads)) return;
 
     const unknown = warning('conf/unknown-key', { key, name }, keyAt, formatSuggestion(meant));
     reporter.warning(isByHand ? withSuspect(unknown, key, meant) : unknown);

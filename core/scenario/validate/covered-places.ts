@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/util/lists.ts';
 import type { MapNode, SourceNode, Span } from '../../plugin/values/source.ts';
-import type { Waiver } from '../../rules/waiver.ts';
+import { contains, type Waiver } from '../../rules/waiver.ts';
 import type { StepBase } from '../step-parts.ts';
 
 export interface StepWaiver {
@@ -28,9 +28,11 @@ export function placeStepWaivers(
     const exposedPlaces = new Set(unwaived.map(placeOf));
 
     return ofCode.map(({ waiver, steps }) => {
-      const covered = steps.filter((step) => !exposedPlaces.has(placeOf(step)));
-      const nodes = covered.flatMap((step) => sources.get(step) ?? []);
-      return { ...waiver, covers: nodes.flatMap(placesIn) };
+      const placesOf = (step: StepBase) => [sources.get(step) ?? []].flat().flatMap(placesIn);
+      const exposed = steps.filter((step) => exposedPlaces.has(placeOf(step))).flatMap(placesOf);
+      // A group's own text includes a step that a YAML alias repeats elsewhere.
+      const isExposed = (place: Span) => exposed.some((other) => contains(place, other));
+      return { ...waiver, covers: steps.flatMap(placesOf).filter((place) => !isExposed(place)) };
     });
   });
 }

@@ -159,7 +159,8 @@ export class Monitor {
     const { context } = this;
     const label = context.randomLabels.of(check, 'monitor', this.group);
     const world = context.stepView({ names }, label, context.timeline.now);
-    if (word !== 'sometimes') world.measuring = 'so far';
+    if (word === 'sometimes') world.newFromUs = context.timeline.now;
+    else world.measuring = 'so far';
 
     const run = new CheckRun(context, [check], world, { isMonitored: true });
     const recording = new SignalRecording(context.timeline, run, {

@@ -153,6 +153,12 @@ test('a waiver on one use of a file does not cover another', async () => {
   expect(await verdictOf(use(WAIVER), use(WAIVER))).toBe('pass');
 });
 
+test("a group's waiver does not cover an alias of its step", async () => {
+  const group = `{ steps: [&query { host: m1, run: psql || hostname }], ${WAIVER} }`;
+  expect((await play(scenario(`[${group}]`))).verdict).toBe('pass');
+  expect((await play(scenario(`[${group}, *query]`))).verdict).toBe('unknown');
+});
+
 test.each([
   ['run: sleep 30', 'unknown'],
   ['run: false || true', 'unknown'],
@@ -176,6 +182,31 @@ describe('on an ensemble', () => {
       expect((await play({ cluster: 'quorate/zookeeper', timeline })).verdict).toBe('fail');
     },
   );
+
+  test('nor after a background job has killed the daemon', async () => {
+    const timeline = [
+      { host: 'm1', run: '(sleep 2; pkill -9 java) >/dev/null 2>&1 &' },
+      { wait: '5s' },
+      { expect: logs('m1', 'FOLLOWING') },
+    ];
+    expect((await play({ cluster: 'quorate/zookeeper', timeline })).verdict).toBe('fail');
+  });
+
+  test.each([
+    ['kill', 'fail'],
+    ['restart', 'pass'],
+  ])('`sometimes` counts no line of the start: after a %s, it gives %s', async (fault, verdict) => {
+    const timeline = [{ fault, process: ZK, host: 'm1' }, { wait: '10s' }];
+    const sometimes = logs('m1', 'FOLLOWING');
+    const { passed } = await play({ cluster: 'quorate/zookeeper', timeline, sometimes });
+    expect(passed ? 'pass' : 'fail').toBe(verdict);
+  });
+
+  test('a property that ZooKeeper does not have leaves the run unknown', async () => {
+    const cluster = { extends: 'quorate/zookeeper', conf: { 'zoo.cfg': { fastFailover: true } } };
+    const run = await play({ cluster, timeline: [{ expect: { cluster: 'led' } }] });
+    run.expectFailed('check/ignored-property');
+  });
 
   test('the line that announces a change answers its `whenever`', async () => {
     const when = { role: ZK, host: 'm3', is: 'leader' };

@@ -1,0 +1,23 @@
+/** Counts a background job that kills or pauses a daemon, such as `(sleep 2; pkill java) &`, like a command that does. */
+
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunContext } from '../run-context.ts';
+import type { BackgroundJobs } from '../view/background-jobs.ts';
+import { isSignalEvent } from './signal-events.ts';
+
+export function recordDisruptiveJobs(
+  { timeline, registry, faultState }: RunContext,
+  jobs: BackgroundJobs,
+): void {
+  const onExitOrPause = (event: TraceRecord) => {
+    if (!isSignalEvent(event) || !registry.roles.has(String(event.data.program))) return;
+
+    // The trace does not name the sender of a signal, so this takes the host's newest background process.
+    const sender = jobs.pending.findLast(({ lane }) => lane === event.lane);
+    if (sender)
+      faultState.disruptiveCommands.push({ beganUs: sender.startedAt, endedUs: timeline.now });
+  };
+  timeline.on(EVENT_KIND.exited, onExitOrPause);
+  timeline.on(EVENT_KIND.stopped, onExitOrPause);
+}
