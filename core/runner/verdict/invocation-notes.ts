@@ -6,6 +6,8 @@ import { Judge, noteKey } from '../../rules/judge.ts';
 import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
+import { stepsAfterSetup } from '../../timeline/assertions/step-order.ts';
+import type { Action } from '../../timeline/watch/record.ts';
 import { withRulings } from './notes-of-file.ts';
 
 /** A single line without `exit` that is, or ends after `||` or `;` with, a plain `true`, `sleep` or `echo`. */
@@ -16,12 +18,14 @@ interface InvocationFacts {
   readonly needsChecks: boolean;
   readonly needsUsedWaivers: boolean;
   readonly unvariedRestarts: readonly string[];
+  /** What the steps of a strict run have done to the cluster. */
+  readonly actions?: readonly Action[] | undefined;
 }
 
 export function withNotesOfInvocation<R extends ScenarioResult>(
   result: R,
   scenario: ScenarioModel,
-  { isSweep, needsChecks, needsUsedWaivers, unvariedRestarts }: InvocationFacts,
+  { isSweep, needsChecks, needsUsedWaivers, unvariedRestarts, actions = [] }: InvocationFacts,
 ): R {
   const {
     at,
@@ -30,7 +34,7 @@ export function withNotesOfInvocation<R extends ScenarioResult>(
   const judge = new Judge(scenario);
 
   if (limit) judge.observe({ kind: 'seed-limits', isSweep }, { title: 'over-seeds', at: limit.at });
-  if (needsChecks) judge.observe(checksOf(scenario), { title: 'timeline', at });
+  if (needsChecks) judge.observe(checksOf(scenario, actions), { title: 'timeline', at });
   if (isSweep) {
     const restarts = { roles: unvariedRestarts, realisticRange: REALISTIC_RESTART_TIME };
     judge.observe({ kind: 'unvaried-restarts', ...restarts }, { title: 'restart-times', at });
@@ -52,15 +56,26 @@ function judgeWaivers(
   return judge;
 }
 
-function checksOf(scenario: ScenarioModel): Observation<'scenario-checks'> {
+function checksOf(
+  scenario: ScenarioModel,
+  actions: readonly Action[],
+): Observation<'scenario-checks'> {
   const { timeline, eventually, seedLimits, fails } = scenario;
   const skipped = allSteps(allSteps(timeline).filter(({ skip }) => skip !== undefined));
   const steps = allSteps(timeline).filter((step) => !skipped.includes(step));
   const monitors = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
     monitoredChecks,
   );
+
+  // A command that stops a daemon is a fault too, unless its own result is checked.
+  const stepsById = allSteps(stepsAfterSetup(scenario));
+  const disruptions = actions.filter(({ disruptedUs }) => disruptedUs !== undefined);
+  const disruptive = new Set(disruptions.map(({ step }) => stepsById[step]));
+  const isFault = (step: Step) =>
+    step.verb === 'fault' || (step.verb === 'run' && disruptive.has(step) && !canFail(step));
+
   // Without a fault, this is -1, so the slice below covers all steps.
-  const firstFaultIndex = steps.findIndex(({ verb }) => verb === 'fault');
+  const firstFaultIndex = steps.findIndex(isFault);
   // Without a fault, any command shows at least that the cluster has started.
   const isCheck = (step: Step) => canFail(step) || (firstFaultIndex < 0 && step.verb === 'run');
   const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(isCheck);

@@ -203,6 +203,7 @@ export async function settleNotes(
     needsChecks: isWhole && !isInTest,
     needsUsedWaivers: isWhole && result.passed,
     unvariedRestarts,
+    actions: watchRecord?.actions,
   });
 }
 

@@ -183,7 +183,16 @@ describe('on an ensemble', () => {
     },
   );
 
-  test('nor after a background job has killed the daemon', async () => {
+  test('a check before a command that stops the servers checks nothing about that', async () => {
+    const timeline = [
+      { expect: { cluster: 'led' } },
+      { host: ['m1', 'm2'], run: 'zkServer.sh stop', exit: 'any' },
+    ];
+    const { folder } = project(JSON.stringify({ cluster: 'quorate/zookeeper', timeline }));
+    (await play('s.yaml', { folder })).expectFailed('check/no-checks');
+  });
+
+  test('an old log line does not count after a background job has killed the daemon', async () => {
     const timeline = [
       { host: 'm1', run: '(sleep 2; pkill -9 java) >/dev/null 2>&1 &' },
       { wait: '5s' },
