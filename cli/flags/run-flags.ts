@@ -20,7 +20,6 @@ export interface RunFlags extends SharedFlags, RealFlags {
   readonly jobs?: number;
   readonly allowCommands?: boolean;
   readonly strict?: boolean;
-  readonly strictLevel?: true;
   readonly why?: boolean;
   readonly whyRuns?: number;
   readonly bail?: boolean;

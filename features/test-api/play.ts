@@ -170,7 +170,8 @@ async function load(
   const plugins = new GivenPlugins(given);
   const isAsOnCommandLine = text === undefined && given.length === 0;
   const config = options.config ?? (isAsOnCommandLine ? undefined : false);
-  const settings = await resolveSettings(options, config, folder);
+  const strict = options.strict ?? (options.strictLevel === undefined ? undefined : true);
+  const settings = await resolveSettings({ ...options, strict }, config, folder);
 
   const texts = text === undefined ? undefined : new Map([[name, text]]);
   const { scenarios, problems, sources, registries, clusters, warnings } = await loadProject(

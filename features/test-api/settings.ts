@@ -12,8 +12,7 @@ import { invalidScenarioError, warnOnce } from './problems.ts';
 interface DecidingOptions {
   readonly seed?: number;
   readonly uptime?: string;
-  readonly strict?: boolean;
-  readonly strictLevel?: number;
+  readonly strict?: boolean | undefined;
 }
 
 /**
@@ -21,7 +20,7 @@ interface DecidingOptions {
  * @throws RangeError for an invalid option, WrongScenario for an invalid configuration file
  */
 export async function resolveSettings(
-  { seed, uptime, strict, strictLevel }: DecidingOptions,
+  { seed, uptime, strict }: DecidingOptions,
   config: string | boolean | undefined,
   directory: string,
 ): Promise<DecidingSettings> {
@@ -39,7 +38,7 @@ export async function resolveSettings(
     ...settings,
     ...(seed !== undefined && { seeds: [seed] }),
     ...(uptime !== undefined && { uptime: readUptime(uptime) }),
-    isStrict: strict ?? (strictLevel !== undefined || settings.isStrict),
+    isStrict: strict ?? settings.isStrict,
   };
 }
 

@@ -1,12 +1,7 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
 import { Option } from 'commander';
-import {
-  readDuration,
-  readSeed,
-  readSeeds,
-  readStrictLevel,
-} from '../../../features/config/values.ts';
+import { readDuration, readSeed, readSeeds } from '../../../features/config/values.ts';
 import { allowCommandsOption } from '../../flags/allow-commands.ts';
 import {
   junitFormatOption,
@@ -19,6 +14,7 @@ import {
   softwareOption,
   tagOption,
 } from '../../flags/selection-flags.ts';
+import { applyStrictLevel, strictLevelOption } from '../../flags/strict-level.ts';
 import { uptimeOption } from '../../flags/uptime-flag.ts';
 import {
   readBreakpoint,
@@ -135,9 +131,8 @@ export const addRun: AddCommand = (program, lazy) =>
       '--no-strict',
       'skip the watch and let no note decide, so that a run which proves nothing can pass',
     )
-    .addOption(
-      optionWithEnv('--strict-level <n>', 'the same as --strict', readStrictLevel).hideHelp(),
-    )
+    .addOption(strictLevelOption())
+    .hook('preAction', applyStrictLevel)
     .optionsGroup('Debug a scenario:')
     .option(
       '--break <line>',

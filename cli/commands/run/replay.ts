@@ -47,7 +47,7 @@ export async function replayCommand(
   const executor = executorOf(run.scenario, settings);
   const version = packageVersion();
   const info = { mode: 'run' as const, version, seed, executor, scenarios: [scenarioRef(run)] };
-  const asksForStrict = (flags.strict ?? flags.strictLevel) === true;
+  const asksForStrict = flags.strict === true;
   const progress = openProgress();
   const results = await executeRuns([run], info, {
     settings: { ...settings, isStrict: settings.isStrict && (isStrict || asksForStrict) },

@@ -27,7 +27,7 @@ export function typedOptions(
     ['cli', 'env'].includes(command.getOptionValueSource(flag) ?? '');
   return {
     ...Object.fromEntries(IDENTIFYING.filter(isTyped).map((flag) => [flag, flags[flag]])),
-    ...((isTyped('strict') || isTyped('strictLevel')) && { isStrict: settings.isStrict }),
+    ...(isTyped('strict') && { isStrict: settings.isStrict }),
     ...(settings.verifyDeterminism && { verifyDeterminism: true }),
     ...(settings.executor === 'real' && { isReal: true }),
   };

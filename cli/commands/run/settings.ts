@@ -50,7 +50,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
   const sweep = overrides('seed', 'seeds', command) ? [] : (flags.seeds ?? []);
   const isSweep = sweep.length > 0;
   const singleSeed = seed === undefined ? undefined : [seed];
-  const isStrict = flags.strict !== false || overrides('strictLevel', 'strict', command);
+  const isStrict = flags.strict !== false;
 
   return {
     seed,

@@ -19,7 +19,6 @@ const FLAGS: Record<
   software: 'software',
   maxTime: 'maxTime',
   strict: 'isStrict',
-  strictLevel: 'isStrict',
   param: 'embedded',
   name: 'embedded',
   tag: 'embedded',
@@ -51,8 +50,8 @@ const FLAGS: Record<
 };
 
 test('the keys that decide a run are those whose flags set a deciding setting', () => {
-  const ofKeys = Object.values(CONFIG_KEYS).flatMap(({ decides, option }) =>
-    decides ? option : [],
+  const ofKeys = Object.values(CONFIG_KEYS).flatMap(({ decides, option, isUnlisted }) =>
+    decides && !isUnlisted ? option : [],
   );
   const ofFlags = Object.entries(FLAGS).flatMap(([flag, use]) => (use in NO_SETTINGS ? flag : []));
   expect(ofKeys.sort()).toEqual(ofFlags.sort());
