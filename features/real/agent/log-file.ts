@@ -25,6 +25,11 @@ export class LogFile {
     this.offset = 0;
   }
 
+  /** Where the next line begins. */
+  get nextLineByte(): number {
+    return Math.max(0, this.offset - Buffer.byteLength(this.unfinished));
+  }
+
   newLines(): string[] {
     try {
       this.file ??= openSync(this.path, 'r');

@@ -48,6 +48,8 @@ async function execute(request: AgentRequest): Promise<void> {
     case 'signal':
       return processes.signal(request.pid, request.signal);
     case 'probe':
+      // Otherwise the answer could have lines that are reported, and so dated, only after the next fault.
+      reportChanges();
       return probes.ask(request.id, request.probe);
     case 'unprobe':
       return probes.forget(request.id);

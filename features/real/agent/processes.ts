@@ -96,8 +96,10 @@ export class DaemonMonitor {
     const { pid } = daemon;
     if (!this.living.has(pid)) return;
     const state = statusOf(pid)?.state;
+    const fromByte = daemon.log.nextLineByte;
     const lines = daemon.log.newLines();
-    if (lines.length > 0) this.sendReport({ pid, lines });
+    if (lines.length > 0)
+      this.sendReport({ pid, lines, fromByte, toByte: daemon.log.nextLineByte });
 
     const isZombie = state === 'Z';
     if (state === undefined || isZombie) return this.reportExit(daemon, isZombie);

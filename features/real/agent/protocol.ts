@@ -49,9 +49,17 @@ export type HostEvent = KindAndData & {
   readonly subject?: string;
 };
 
+/** What a daemon has added to its log, and where in the file. */
+export interface LogLines {
+  readonly pid: number;
+  readonly lines: readonly string[];
+  readonly fromByte: number;
+  readonly toByte: number;
+}
+
 export type AgentReport =
   | HostEvent
-  | { readonly pid: number; readonly lines: readonly string[] }
+  | LogLines
   /** Acknowledges the request with this number. */
   | { readonly done: number; readonly error?: string };
 

@@ -34,6 +34,7 @@ import type { KindAndData } from '../../../core/simulator/kernel/events.ts';
 import { Lane } from '../../../core/simulator/kernel/lane.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import { STOP_COMMAND, SUBJECT_PREFIX } from '../../../core/timeline/workloads/operations.ts';
+import type { LogLines } from '../agent/protocol.ts';
 import {
   type AgentReport,
   type AgentRequest,
@@ -51,6 +52,7 @@ import { complaintsIn, LastErrors } from './complaints.ts';
 import type { DaemonStates } from './daemons.ts';
 import type { Equipment } from './equipment.ts';
 import type { HostDisks } from './host-disks.ts';
+import { LogGrowth } from './log-growth.ts';
 import { PendingActions } from './pending-actions.ts';
 
 /** The time in which the views of daemons show what a command has done. */
@@ -82,6 +84,7 @@ export class RealHost {
   private readonly programs = new Map<number, string>();
   private readonly starts = new Map<number, { role: string; event: EventRef }>();
   private readonly complaints = new LogWarnings();
+  private readonly logGrowth = new LogGrowth();
   private readonly lastErrors = new Map<string, LastErrors>();
   /** Changes that are not in `/etc/hosts` yet, because the host is off. */
   private readonly pendingChanges: AddressChange[] = [];
@@ -316,7 +319,9 @@ export class RealHost {
   }
 
   private onReport(report: Exclude<AgentReport, { done: number }>): void {
-    if ('lines' in report) return this.onLogLines(report.pid, report.lines);
+    if ('lines' in report) return this.onLogLines(report);
+    if (report.kind === EVENT_KIND.answered)
+      return this.onAnswer(report.data.id, report.data.answer);
 
     const { pid, kind, data } = report;
     if (kind === EVENT_KIND.started) this.programs.set(pid, data.program);
@@ -328,8 +333,20 @@ export class RealHost {
     else this.emitAll(events);
   }
 
-  private onLogLines(pid: number, lines: readonly string[]): void {
+  private onAnswer(id: number, given: PlainValue): void {
+    const probe = this.probes.get(id)?.probe;
+    const answer =
+      probe?.kind === 'log' && probe.newFromUs !== undefined
+        ? this.logGrowth.withOldBytes(given, probe.program, probe.newFromUs)
+        : given;
+    this.emit({ kind: EVENT_KIND.answered, data: { id, answer } });
+  }
+
+  private onLogLines(report: LogLines): void {
+    const { pid, lines } = report;
     const program = this.programs.get(pid) ?? '';
+    this.logGrowth.add(program, this.context.nowMs() * 1_000, report);
+
     const errors = this.lastErrors.get(program) ?? new LastErrors();
     this.lastErrors.set(program, errors);
 
