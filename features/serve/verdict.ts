@@ -4,27 +4,19 @@ import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ExternalPeers } from '../../core/runner/modes/served-controller.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
-import {
-  applyNotes,
-  conclude,
-  preparedForVerdict,
-  settleNotes,
-} from '../../core/runner/verdict/verdict.ts';
+import { applyNotes, preparedForVerdict, settleNotes } from '../../core/runner/verdict/verdict.ts';
 import { RunPool } from '../run/pool/run-pool.ts';
 import type { ServeTask } from './serve-worker.ts';
 
 type Served = Pick<ServeTask, 'scenario' | 'seed' | 'executor' | 'isStrict'>;
 
-/** A run that was stopped during a final `wait` has no verdict, unless its notes are against it. */
 export async function judgeServed(
   result: ScenarioResult,
   { scenario, isStrict }: Served,
 ): Promise<ScenarioReport> {
   if (!isStrict) return { ...(await settleNotes(result, scenario)), isStrict };
 
-  const complete = conclude(result, { interrupted: false });
-  const judged = applyNotes(await settleNotes(complete, scenario, { isStrict, isInTest: true }));
-  return judged.failure ? judged : conclude(judged, { interrupted: result.interrupted });
+  return applyNotes(await settleNotes(result, scenario, { isStrict, isInTest: true }));
 }
 
 /**

@@ -32,6 +32,7 @@ import {
   formatServedStep,
   formatServeInfo,
   formatServeResult,
+  formatStoppedTimelinePassed,
   formatTimelinePassed,
   formatVerdictJson,
   formatWebRow,
@@ -225,8 +226,14 @@ class Service {
     const reported = this.mask.inData(this.withReplay(result));
     const lines = await formatServeResult(reported, { ...this.format, readFile });
     if (this.flags.json) this.printEndAsJson(reported, lines);
-    else this.page.print(lines);
+    else this.page.print([...this.lateVerdictLines(reported), ...lines]);
     return result.failure?.exit ?? 0;
+  }
+
+  /** A timeline that is stopped during its final `wait` gets its verdict only now. */
+  private lateVerdictLines(result: ScenarioResult): string[] {
+    const isDue = this.flags.timeline !== undefined && result.passed && !this.isVerdictPrinted;
+    return isDue ? [this.page.style.dim(formatStoppedTimelinePassed(result))] : [];
   }
 
   /** Keeps stdout to lines of JSON, and sends the report of a failure to stderr. */

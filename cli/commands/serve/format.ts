@@ -75,6 +75,11 @@ export function formatVerdictJson({ passed, failure, waived, isStrict }: Timelin
   return `${JSON.stringify(line)}\n`;
 }
 
+export function formatStoppedTimelinePassed(verdict: TimelineVerdict): string {
+  const passed = ['passed', ...formatLeniency([verdict])].join(', ');
+  return `The timeline was stopped with only waiting left, and has ${passed}.`;
+}
+
 export function formatTimelinePassed(verdict: TimelineVerdict): string {
   const passed = ['passed', ...formatLeniency([verdict])].join(', ');
   return `The timeline has ended and ${passed}; the cluster keeps running.`;

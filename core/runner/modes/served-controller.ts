@@ -13,7 +13,7 @@ import { msg } from '../../base/errors/message.ts';
 import type { RoleServing } from '../../plugin/declarations/role.ts';
 import { servedRole } from '../../plugin/loading/served-role.ts';
 import type { StepResult } from '../../result/step.ts';
-import type { Step } from '../../scenario/model.ts';
+import { allSteps, type Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { OutsideGateway } from '../../simulator/host/outside/outside.ts';
 import type { Pacer } from '../../simulator/kernel/coordinator.ts';
@@ -99,7 +99,7 @@ export interface StepAnswer {
 
 export class ServedRunController {
   readonly programs = new Map<string, string>();
-  /** True if the run was stopped before the end of a timeline that had no check left. */
+  /** True if a run without a timeline was stopped while the cluster was starting. */
   wasStoppedEarly = false;
   private requestCount = 0;
   private isTimelineOver = false;
@@ -167,13 +167,31 @@ export class ServedRunController {
     }
     const check: UndecidedCheck | undefined =
       findUndecidedCheck(context, isTimelineOver) ?? context.runWatch?.unfinishedCheck;
-    this.wasStoppedEarly = !isTimelineOver && !check;
+    const hint = msg`[await-verdict] Wait for the verdict of the timeline before you stop the run.`;
+    const missedStep = isTimelineOver ? undefined : findMissedStep(context);
     if (check) {
       const message = msg`[stopped-undecided] the run was stopped before this check was decided: ${check.title}`;
-      const hint = msg`[await-verdict] Wait for the verdict of the timeline before you stop the run.`;
       context.fail({ kind: 'undecided', message, hint, at: check.at, step: check.path });
+    } else if (missedStep) {
+      const message = msg`[stopped-before-step] the run was stopped before this step: ${missedStep.title}`;
+      context.fail({ kind: 'undecided', message, hint, at: missedStep.at });
+    } else if (!isTimelineOver && context.scenario.timeline.length > 0) {
+      this.endFinalWait().catch(this.onError);
+      return;
+    } else {
+      this.wasStoppedEarly = !isTimelineOver;
     }
     context.timeline.end();
+  }
+
+  /** Only waiting was left, so the timeline is judged as if it had ended now. */
+  private async endFinalWait(): Promise<void> {
+    const { monitors, stepTracker, timeline } = this.context;
+    const open = monitors.filter(
+      ({ group }) => group === undefined || stepTracker.running.has(group),
+    );
+    await Promise.all(open.map((monitor) => monitor.judgeSoFar()));
+    timeline.end();
   }
 
   private async runStep(requestNumber: number, step: Step): Promise<void> {
@@ -211,6 +229,18 @@ export class ServedRunController {
     const { now, lane } = context.timeline;
     this.live?.onAnswer(requestNumber, answer, now + lane.lookahead);
   }
+}
+
+/** Returns a step, other than a `wait`, that was still to come. The clients were not tested with it. */
+function findMissedStep({
+  scenario,
+  stepTracker: { begun, running },
+}: StepContext): Step | undefined {
+  const steps = allSteps(scenario.timeline);
+  const finished = [...begun].filter(([path]) => !running.has(path)).map(([, step]) => step);
+  const skipped = steps.filter(({ skip }) => skip !== undefined);
+  const settled = new Set([...begun.values(), ...allSteps([...finished, ...skipped])]);
+  return steps.find((step) => !settled.has(step) && step.verb !== 'wait' && !('steps' in step));
 }
 
 export function clientPorts({ registry, scenario }: StepContext): ServedRunApi['ports'] {

@@ -22,6 +22,7 @@ writeFileSync(cluster, 'hosts: { z1: {} }\n');
 
 const MISSING = { znode: '/leader', exists: true };
 const ROOT = { znode: '/', exists: true };
+const NO_ROOT = { znode: '/', exists: false };
 const WAIT = { wait: '50m' };
 const KILL = { fault: 'kill', process: 'QuorumPeerMain', host: 'z1' };
 const SHORT = [{ wait: '10ms' }];
@@ -57,8 +58,8 @@ test.each([
 });
 
 test.each([
-  ['a timeline', { timeline: [WAIT], always: ROOT, never: MISSING }],
-  ['a group', { timeline: [{ steps: [WAIT], always: ROOT, never: MISSING }, WAIT] }],
+  ['a timeline', { timeline: [WAIT], always: ROOT, never: NO_ROOT }],
+  ['a group', { timeline: [{ steps: [WAIT], always: ROOT, never: NO_ROOT }, WAIT] }],
 ])(
   '`always` and `never` of %s have held until a stop during the final `wait`',
   async (_, scenario) => {
@@ -120,6 +121,19 @@ test('a check that does not last fails the timeline, and one that is still watch
   await expect(served.timelineEnded()).rejects.toThrow(/FAIL.*no longer true/s);
   const replay = await quorate(['run', '--replay', record]);
   expect(replay.stdout).toMatch(/FAIL.*no longer true/s);
+});
+
+test('a stop during the final `wait` judges a `whenever` that was never triggered', async () => {
+  const record = join(folder, 'untriggered.rec');
+  const whenever = [{ when: MISSING, ['then' as string]: ROOT, within: '1s' }];
+  const served = await serveTimeline({ timeline: [WAIT], whenever }, { record });
+  await expect(served.close()).rejects.toThrow(/UNKNOWN.*never became true/s);
+  expect((await quorate(['run', '--replay', record])).code).toBe(1);
+});
+
+test('a stop before a fault is UNKNOWN', async () => {
+  const served = await serveTimeline({ timeline: [WAIT, KILL] });
+  await expect(served.close()).rejects.toThrow(/UNKNOWN.*before this step: fault: kill/s);
 });
 
 test('a timeline without a check left can be stopped', async () => {

@@ -1091,6 +1091,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'end-with-wait': '要查看原因，请在时间线末尾加上 `wait: 30s`。',
   'write-for-serving': '请把 `cluster: serving` 换成会写入的命令或工作负载。',
   'await-verdict': '请等到时间线给出结论后再停止运行。',
+  'stopped-before-step': '运行在这个步骤之前就被停止了：{1}',
   'stopped-undecided': '运行在这个检查得出结论之前就被停止了：{1}',
   'stopped-because-failover': '{1} 因故障转移而停止了 {2}',
   'stores-procedures-after': '另一个 Master 接管后，{1} 仍在保存过程',
