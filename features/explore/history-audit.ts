@@ -3,6 +3,10 @@
  *
  * A storm ends soon after healing, so a missing write or final read may only mean that the service needs longer. Such a
  * storm runs again with more time (`Storm.awaits`), and only that run can fail.
+ *
+ * A refused final read says nothing if that server was not read before the faults, so the second run also leaves time
+ * for such reads. A storm that strikes at an event cannot be delayed, and its refusal is only reported: a server that
+ * does not recover shows in the other storms.
  */
 
 import { english, type Facts, isMessage } from '../../core/base/errors/message.ts';
@@ -12,6 +16,7 @@ import { readNotes } from '../../core/result/stored-notes.ts';
 import { deadServerAnswered } from '../../core/rules/histories/dead-server-answered.ts';
 import { dirtyRead } from '../../core/rules/histories/dirty-read.ts';
 import { noWriteAfterFault } from '../../core/rules/histories/no-write-after-fault.ts';
+import { noWriteDuringFault } from '../../core/rules/histories/no-write-during-fault.ts';
 import { serverNotBack } from '../../core/rules/histories/server-not-back.ts';
 import { unexplainedRefusal } from '../../core/rules/histories/unexplained-refusal.ts';
 import { unreadServer } from '../../core/rules/histories/unread-server.ts';
@@ -19,7 +24,7 @@ import { writeWithoutServer } from '../../core/rules/histories/write-without-ser
 import { applyNotes } from '../../core/runner/verdict/verdict.ts';
 import { type Diagnostic, diagnostic } from '../trials/diagnostic.ts';
 import type { FailureSignature } from '../trials/symptom.ts';
-import type { Storm } from './storm/storm.ts';
+import { isSeries, type Storm, type StormAction } from './storm/storm.ts';
 
 const NOT_BACK = 'a server no longer answers after healing';
 const TITLES: Readonly<Record<string, string>> = {
@@ -31,6 +36,9 @@ const TITLES: Readonly<Record<string, string>> = {
   [dirtyRead.code]: 'clients read a value that later disappears',
 };
 const ALWAYS_COUNTING = [writeWithoutServer.code, deadServerAnswered.code, dirtyRead.code];
+/** A storm heals everything, so the service must accept writes even if a fault has left something behind. */
+const MISSING_WRITE = [noWriteAfterFault.code, noWriteDuringFault.code];
+const UNTIL_SERVERS_ARE_READ: StormAction = { step: { wait: '30s' } };
 
 /** Returns the notes that may keep a storm from passing. */
 export function auditNotes(result: ScenarioResult): Note[] {
@@ -45,10 +53,25 @@ export function withTimeToRecover(storm: Storm, result: ScenarioResult): Storm |
   const servers = notes.some(isAboutFormerReader);
   // A workload that no longer tries to write may have finished its writes.
   const writesOf = notes
-    .filter((note) => note.code === noWriteAfterFault.code && factsOf(note).attempts !== 0)
+    .filter((note) => MISSING_WRITE.includes(note.code) && factsOf(note).attempts !== 0)
     .map(({ subject }) => subject);
 
+  const isRefusalOpen = !servers && notes.some(({ code }) => code === unexplainedRefusal.code);
+  if (isRefusalOpen && canBeDelayed(storm)) {
+    const actions = withEarlyReads(storm.actions);
+    return { ...storm, actions, awaits: { servers: true, writesOf, hasEarlyReads: true } };
+  }
+
   return servers || writesOf.length > 0 ? { ...storm, awaits: { servers, writesOf } } : undefined;
+}
+
+function canBeDelayed(storm: Storm): boolean {
+  return !isSeries(storm) && !storm.actions.some(({ link }) => link);
+}
+
+function withEarlyReads(actions: readonly StormAction[]): StormAction[] {
+  const firstFault = actions.findIndex(({ kind, isOwn }) => kind !== undefined && !isOwn);
+  return actions.toSpliced(firstFault < 0 ? actions.length : firstFault, 0, UNTIL_SERVERS_ARE_READ);
 }
 
 /** Gives a storm that has passed the verdict of its audit. A server that has not come back first gets a second run. */
@@ -58,6 +81,7 @@ export function withAudit({ awaits }: Storm, result: ScenarioResult): ScenarioRe
     result,
     (note) =>
       ALWAYS_COUNTING.includes(note.code) ||
+      (awaits?.hasEarlyReads === true && note.code === unexplainedRefusal.code) ||
       (awaits?.servers === true && isAboutFormerReader(note)),
   );
 }

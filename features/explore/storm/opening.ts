@@ -110,7 +110,15 @@ function singleFault(
       paced: { repair: formatDuration(SHORT_WATCH_US) },
       watchesRestart: true,
     };
-  return { ...withEndingAfter(loss, storm, subject), ...longerWatch };
+  return { ...withEndingAfter(loss, storm, subject), ...relapseWatch(subject), ...longerWatch };
+}
+
+/**
+ * The checks of a storm get no watch, which would multiply its cost. The storms of a built-in system wait 20 s after
+ * healing instead. Those of a user's own service end within a failover, so its single faults wait for a relapse.
+ */
+function relapseWatch({ own, isReal }: ScenarioUnderTest): Pick<OpeningStorm, 'paced'> {
+  return own && !isReal ? { paced: { repair: formatDuration(SHORT_WATCH_US) } } : {};
 }
 
 /** Returns one fault, or one for each allowed host if the members differ and no state may select among them. */

@@ -112,7 +112,12 @@ interface RerunFields {
   /** The length of a single long fault, before it is shortened. The shrinker can replace several faults by one. */
   readonly outageMs?: number;
   /** Set for a second run, which ends by waiting for the servers, or for a write of these workloads (history-audit.ts). */
-  readonly awaits?: { readonly servers: boolean; readonly writesOf: readonly string[] };
+  readonly awaits?: {
+    readonly servers: boolean;
+    readonly writesOf: readonly string[];
+    /** True if the clients have had time to read from every server before the first fault. */
+    readonly hasEarlyReads?: boolean;
+  };
 }
 
 /** One step of the timeline. */

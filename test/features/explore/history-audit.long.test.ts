@@ -80,8 +80,18 @@ test('a server that never answers again fails a storm, but a slow one does not',
   expect(result).toMatchObject({ passed: true, vacuous: [{ code: 'check/server-not-back' }] });
 });
 
-test('a server that refuses, but was not read before the fault, gets a note', async () => {
-  const { result } = await runStorm(9_999, '${{ server }}', { actions: ACTIONS.slice(1) });
+test('a server that refuses, but was not read before the fault, is tried again with such reads', async () => {
+  const broken = await runStorm(9_999, '${{ server }}', { actions: ACTIONS.slice(1) });
+  expect(broken.symptom?.name).toBe('server-not-back');
+
+  const slow = await runStorm(50, '${{ server }}', { actions: ACTIONS.slice(1) });
+  expect(slow.result.passed).toBe(true);
+});
+
+test('such a refusal is only reported if the fault strikes at an event', async () => {
+  const link = { role: 'Store', point: 'a start' };
+  const actions = ACTIONS.slice(1).map((action) => ({ ...action, link }));
+  const { result } = await runStorm(9_999, '${{ server }}', { actions });
   expect(notesOnAudit(result, false)).toMatchObject([{ code: 'check/unexplained-refusal' }]);
 });
 
