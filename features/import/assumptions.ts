@@ -137,6 +137,8 @@ function isAffected(affects: AffectedVerdicts, evidence: ServiceEvidence): boole
       return isHit(affects.roles) && isNarrowPass;
     case 'replacements':
       return isHit(affects.roles) && fails === 'host' && !isSilent;
+    case 'kept-data':
+      return isHit(affects.roles) && holds && fails !== 'process' && !isSilent;
     case 'hosts':
       return fails === 'host' || (fails === 'nothing' && !holds);
     case 'racks':

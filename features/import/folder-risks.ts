@@ -1,8 +1,11 @@
 /** Words what the replacement of containers does to their data folders, for `init` and `assess`. */
 
-import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
+import { compact, groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import { idOf } from '../../core/plugin/declarations/statement.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { FolderMove, Pod, PodFolder } from './pods.ts';
+import { assume } from './wordings.ts';
 
 const MAX_NAMED = 4;
 
@@ -147,29 +150,37 @@ function describeMove(
 
 /** Says which folders the simulation keeps, although a real replacement may not. */
 export function describeFolderDoubts(pods: ReadonlyMap<string, Pod>): string[] {
+  const anonymous = foldersOf(pods, (folder) => folder.fate === 'anonymous' && !isRisk(folder));
+
+  return compact([
+    anonymous.length > 0 &&
+      `Only an anonymous volume holds ${nameFolders(anonymous)}. \`docker compose up\` reuses it, but not after \`docker compose down\`.`,
+  ]);
+}
+
+/** The simulation keeps a folder whose fate is unknown, so a replacement that is survived proves nothing. */
+export function volumeAssumptions(pods: ReadonlyMap<string, Pod>): Assumption[] {
   const unknown = foldersOf(
     pods,
     ({ fate, isDispensable }) => fate === 'unknown' && !isDispensable,
   );
-  const anonymous = foldersOf(pods, (folder) => folder.fate === 'anonymous' && !isRisk(folder));
-
-  return compact([
-    unknown.length > 0 &&
-      `The files do not show whether a volume holds ${nameFolders(unknown, ({ property, configured }) => property?.key ?? configured)}. Quorate assumes so; check it in a running container.`,
-    anonymous.length > 0 &&
-      `Only an anonymous volume holds ${nameFolders(anonymous, ({ configured }) => configured)}. \`docker compose up\` reuses it, but not after \`docker compose down\`.`,
-  ]);
+  const assumptions = unknown.map(
+    ({ folder: { role, property, configured } }): Assumption => ({
+      ...assume('unknown-volume', { folder: property?.key ?? configured, role }),
+      affects: { verdicts: 'kept-data', roles: [role] },
+      supply:
+        'the path in a file of the source, or check it in a running container and list this assumption under `settled`',
+    }),
+  );
+  return uniqueBy(assumptions, idOf);
 }
 
 /** For example, "`/a` of `m1`; `/b` of `w1` and `w2`". */
-function nameFolders(
-  folders: readonly HostFolder[],
-  nameOf: (folder: PodFolder) => string,
-): string {
-  return groupBy(folders, ({ folder }) => nameOf(folder))
+function nameFolders(folders: readonly HostFolder[]): string {
+  return groupBy(folders, ({ folder }) => folder.configured)
     .map((group) => {
       const hosts = formatList(unique(group.map(({ host }) => host)), 'and', MAX_NAMED);
-      return `\`${nameOf(group[0]!.folder)}\` of ${hosts}`;
+      return `\`${group[0]!.folder.configured}\` of ${hosts}`;
     })
     .join('; ');
 }

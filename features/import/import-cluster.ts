@@ -22,6 +22,7 @@ import {
   unknownReleases,
   versionsByProduct,
 } from './find-releases.ts';
+import { volumeAssumptions } from './folder-risks.ts';
 import { collectGuesses } from './guesses.ts';
 import type { DiscoveredHost } from './hosts.ts';
 import {
@@ -212,7 +213,8 @@ function collectAssumptions(
   const { running, releases } = runningSoftware(context, layout);
   const distribution = findDistribution(reading, texts);
   const drafted = placement.cluster.hosts;
-  const restarts = restartPoliciesOf(drafted, podsOf(context, { ...files, placement }, drafted));
+  const pods = podsOf(context, { ...files, placement }, drafted);
+  const restarts = restartPoliciesOf(drafted, pods);
 
   const disk = corrections.hasDiskSize ? undefined : assumedDisk(loaded, drafted);
   const importAssumptions: Assumption[] = [
@@ -228,6 +230,7 @@ function collectAssumptions(
     ...choice.assumptions.map(outside),
     ...files.assumptions,
     ...restarts.assumptions,
+    ...volumeAssumptions(pods),
     ...(disk ? [disk.assumption] : []),
     ...layout.assumptions,
   ];

@@ -22,6 +22,7 @@ export {
   describeFolderRisk,
   type FolderRisk,
   listFolderRisks,
+  volumeAssumptions,
 } from './folder-risks.ts';
 export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';

@@ -19,6 +19,10 @@ export const assume = defineStatements({
     lead: 'Each disk is assumed to have {capacityGb} GB, which leaves space for blocks after subtracting `{key}`',
     rest: 'Set the real size with `disk: { capacity: … }` in the cluster file.',
   },
+  'unknown-volume': {
+    lead: 'The files do not show whether a volume holds `{folder}` of the {role}',
+    rest: 'Quorate assumes so.',
+  },
   'unknown-release': {
     lead: 'It is unknown which {product} `{sign}` has',
     rest: '{modelled} is simulated.',

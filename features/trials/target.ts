@@ -44,6 +44,7 @@ import {
   type SourceFile,
   sourceForLoader,
   unrackedDaemons,
+  volumeAssumptions,
 } from '../import/index.ts';
 import { patchCluster } from './patch.ts';
 import { isOurs } from './project.ts';
@@ -222,6 +223,15 @@ function withCorrections(
   const isUnsettled = ({ keys }: Guess) =>
     keys.length === 0 || keys.some(({ file, key }) => !placeOfKey(file, key, cluster));
 
+  // The corrections may show where a folder is.
+  const pods = imported.correctedPods(cluster.model.hosts);
+  const openVolumes = volumeAssumptions(pods).map(idOf);
+  const answered = imported.assumed.filter(
+    (assumption) =>
+      assumption.affects?.verdicts === 'kept-data' && !openVolumes.includes(idOf(assumption)),
+  );
+  const answeredTexts = answered.map(describeAssumption);
+
   return {
     ...imported,
     project,
@@ -235,14 +245,14 @@ function withCorrections(
       ),
     cluster,
     hosts,
-    assumed: [...imported.assumed, ...added],
+    assumed: [...imported.assumed.filter((assumption) => !answered.includes(assumption)), ...added],
     assumptions: [
       `The corrections in \`${project}\` are applied.`,
-      ...imported.assumptions,
+      ...imported.assumptions.filter((text) => !answeredTexts.includes(text)),
       ...added.map(describeAssumption),
     ],
     guesses: imported.guesses.filter(isUnsettled),
-    pods: imported.correctedPods(cluster.model.hosts),
+    pods,
   };
 }
 

@@ -47,6 +47,8 @@ export type AffectedVerdicts =
   | { readonly verdicts: 'silences'; readonly roles: readonly string[] }
   /** Like `losses`, but only for passes near the outage limit (`narrow-passes`), or for pod replacements. */
   | { readonly verdicts: 'narrow-passes' | 'replacements'; readonly roles: readonly string[] }
+  /** Like `losses`, but only for passes of a pod replacement or a rollout, which need the daemon's data to be kept. */
+  | { readonly verdicts: 'kept-data'; readonly roles: readonly string[] }
   /**
    * Verdicts on host failures, and on a service that does not start. The real daemons may be co-located differently.
    */

@@ -129,6 +129,7 @@ export const UNKNOWN_OPTIONS = {
       'losses',
       'silences',
       'narrow-passes',
+      'kept-data',
       'replacements',
       'hosts',
       'racks',

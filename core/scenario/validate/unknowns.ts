@@ -12,7 +12,14 @@ import type { ReadContext } from '../../plugin/values/type.ts';
 import { STAND_IN_OPTIONS, UNKNOWN_OPTIONS } from './sections.ts';
 import { expectMap, itemsAt } from './shape.ts';
 
-const VERDICTS_NEEDING_ROLES = ['services', 'losses', 'silences', 'narrow-passes', 'replacements'];
+const VERDICTS_NEEDING_ROLES = [
+  'services',
+  'losses',
+  'silences',
+  'narrow-passes',
+  'replacements',
+  'kept-data',
+];
 const OWNER = '`unknown`';
 
 export function readUnknowns(root: MapNode, context: ReadContext): Assumption[] {
