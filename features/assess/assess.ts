@@ -419,8 +419,10 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   const fixIds = [...fixes, ...(advice?.decisions ?? [])].map(({ id }) => id);
   const findings = verifyFindings(setup.predictions, tested.trials, tested.candidates, fixIds);
   const claims = claimsOf({ ...observed, findings, interrupted });
-  const { status, otherHarms } =
-    baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
+  const { status, otherHarms, doubts } = baseline?.variant.verdict(claims) ?? {
+    ...decideVerdict(context.record, claims),
+    doubts: [],
+  };
 
   const skipped = tested.candidates.length - tested.failures.length;
   const isAdviceIncomplete = interrupted && options.givesAdvice && !measurements.isAdviceComplete;
@@ -444,6 +446,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(baseline && { settings: settingsOfHosts(baseline.config.cluster.hosts) }),
     ...(otherHarms.length > 0 && { otherHarms }),
     ...(unfinishedRuns.length > 0 && { unfinishedRuns }),
+    ...(doubts.length > 0 && { doubts }),
     ...(risks.length > 0 && { risks }),
     ...(!options.givesAdvice && { isAdviceSkipped: true }),
   };

@@ -8,6 +8,7 @@ import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import type { SourceRecord } from '../changes/source-record.ts';
 import type { IdentifiedAssumption, SourceFile } from '../import/index.ts';
 import type { Diagnostic } from '../trials/diagnostic.ts';
+import type { TrialDoubt } from '../trials/doubts.ts';
 import type { Harm } from '../trials/harm.ts';
 import type { TrialDaemon } from '../trials/measurements.ts';
 import type { SessionResult } from '../trials/sessions.ts';
@@ -83,6 +84,8 @@ export interface Assessment extends DetectedCluster {
   readonly otherHarms?: readonly OtherHarm[];
   /** Describes runs that the simulator aborted. If there are any, the assessment does not pass. */
   readonly unfinishedRuns?: readonly string[];
+  /** What the simulation leaves out, although it can change the result. Each prevents a pass, unless it is waived. */
+  readonly doubts?: readonly TrialDoubt[];
   /** Bugs of the simulated releases that these failures can meet. They lose no data, and fail no row. */
   readonly risks?: readonly BugRisk[];
   /** The keys of the simulated cluster, without secrets, as `FILE KEY`. Values that differ by host are joined. */

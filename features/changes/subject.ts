@@ -90,7 +90,8 @@ export async function loadRolloutClusters(
 
   const prerequisites = isPlanned ? listPrerequisites(from, to) : [];
   const edits = prerequisites.flatMap(({ keys = [] }) => keys);
-  const draftDefaults = { secrets: new Secrets(), edits, startTimes };
+  const waivers = [...to.waivers, ...from.waivers];
+  const draftDefaults = { secrets: new Secrets(), edits, startTimes, waivers };
   const draft = { ...draftDefaults, original: from, hosts: hosts.filter(isSimulated) };
   const variant = new ClusterVariant(context, draft, '');
   const cluster = await variant.cluster();

@@ -11,6 +11,7 @@ import type {
 } from '../changes/judgement.ts';
 import type { IdentifiedAssumption } from '../import/index.ts';
 import type { Diagnostic } from '../trials/diagnostic.ts';
+import type { TrialDoubt } from '../trials/doubts.ts';
 import type { Harm } from '../trials/harm.ts';
 import type { SessionResult } from '../trials/sessions.ts';
 import type { OtherHarm } from '../trials/verdict.ts';
@@ -60,6 +61,8 @@ export interface Rehearsal {
   readonly otherHarms?: readonly OtherHarm[];
   /** The reasons why the result is inconclusive. */
   readonly unknowns: readonly string[];
+  /** What the simulation leaves out, although it can change the result. Each prevents a pass, unless it is waived. */
+  readonly doubts?: readonly TrialDoubt[];
   readonly warnings: readonly string[];
   /** Each of `warnings` with its code and facts. */
   readonly codedWarnings?: readonly Diagnostic[];

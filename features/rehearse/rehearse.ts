@@ -16,6 +16,7 @@ import { throwUnsupported } from '../changes/subject.ts';
 import { describeOpenAssumption, identifyAssumptions } from '../import/index.ts';
 import { OrderedScheduler } from '../run/pool/ordered-scheduler.ts';
 import { warningFields } from '../trials/diagnostic.ts';
+import { describeDoubt, openDoubts } from '../trials/doubts.ts';
 import { TRIAL_NAMES } from '../trials/identifiers.ts';
 import { worstSessions } from '../trials/sessions.ts';
 import { Interrupted } from '../trials/variant.ts';
@@ -178,8 +179,13 @@ export async function rehearse(
   }
 
   if (rehearsal.unknowns.length > 0) claims.push({ holds: 'unknown' });
-  const { unfinishedRuns, ...verdict } = subject.variant.verdict(claims);
-  return { ...rehearsal, ...verdict, unknowns: [...unfinishedRuns, ...rehearsal.unknowns] };
+  const { unfinishedRuns, doubts, ...verdict } = subject.variant.verdict(claims);
+  const unknowns = [
+    ...unfinishedRuns,
+    ...rehearsal.unknowns,
+    ...openDoubts(doubts).map(describeDoubt),
+  ];
+  return { ...rehearsal, ...verdict, unknowns, ...(doubts.length > 0 && { doubts }) };
 }
 
 /** The claim that the plan has no problem. `ifAny` is its value if there are some. */

@@ -5,11 +5,12 @@
 
 import { dirname, isAbsolute, posix, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { groupBy } from '../../core/base/util/lists.ts';
+import { groupBy, uniqueBy } from '../../core/base/util/lists.ts';
 import { toPosixPath } from '../../core/base/util/paths.ts';
 import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import type { SourceNode } from '../../core/plugin/values/source.ts';
+import type { Waiver } from '../../core/rules/waiver.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
 import { entryOf } from '../../core/scenario/validate/shape.ts';
@@ -19,6 +20,7 @@ import { setKey } from '../../core/stdlib/formats/edit-keys.ts';
 import { ConfFileRedactor } from '../../report/redaction/redacted-files.ts';
 import type { Secrets } from '../../report/redaction/secrets.ts';
 import { CLUSTER_FILE } from '../import/index.ts';
+import { DOUBT_CODES } from './doubts.ts';
 import { formatStartTimes, type StartTimes } from './start-times.ts';
 import { formatYaml, toPlainData } from './yaml-text.ts';
 
@@ -32,6 +34,8 @@ export interface ClusterDraft {
   /** Replaces the releases of the original. */
   readonly software?: Readonly<Record<string, string>>;
   readonly startTimes?: StartTimes;
+  /** Replaces the waivers of the original. */
+  readonly waivers?: readonly Waiver[];
   /** Not copied from the original, since a rehearsal ends and starts its containers itself. */
   readonly restartPolicies?: readonly RestartPolicy[] | undefined;
   /** Overrides the cluster's stages, in order to leave out services that fail to start. */
@@ -77,6 +81,13 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     (plugin) => placesDaemons(plugin) && !runsAnyRole({ hosts }, plugin),
   );
   const policies = restartPoliciesOf(draft);
+  const without = [
+    ...(hasIdlePlugin ? [IDLE_PLUGINS] : []),
+    ...waiversOf(draft).map(({ code, because }) => ({
+      warning: code,
+      because: draft.secrets.inMessage(because),
+    })),
+  ];
 
   const data = {
     name: original.model.name,
@@ -88,11 +99,19 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     ...sections,
     ...(draft.software && { software: draft.software }),
     ...(policies.length > 0 && { 'restart-policies': policies }),
-    ...(hasIdlePlugin && { without: IDLE_PLUGINS }),
+    ...(without.length > 0 && { without: without.length === 1 ? without[0] : without }),
     ...(Object.keys(startTimes).length > 0 && { 'restart-times': formatStartTimes(startTimes) }),
     ...(draft.stages && { stages: { ...sections.stages, ...draft.stages } }),
   };
   return files.set(CLUSTER_FILE, formatYaml(HEADER_COMMENT, data));
+}
+
+/** The waivers that count for trials. The generated cluster has them too, so that `quorate run` agrees. */
+export function waiversOf({ original, waivers = original.waivers }: ClusterDraft): Waiver[] {
+  return uniqueBy(
+    waivers.filter(({ code }) => DOUBT_CODES.includes(code)),
+    ({ code }) => code,
+  );
 }
 
 /** Copies the sections without their secrets, and makes their paths relative to `directory`. */

@@ -3,13 +3,15 @@
 import { posix } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { LeftOut } from '../../core/result/experiment-result.ts';
+import type { CaveatResult } from '../../core/result/result.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { fingerprint } from '../../core/scenario/fingerprint/fingerprint.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
 import { CLUSTER_FILE } from '../import/index.ts';
 import type { RunPool } from '../run/pool/run-pool.ts';
 import { runExperiment } from '../why/experiment.ts';
-import { type ClusterDraft, clusterFiles, isSelfContained } from './cluster-files.ts';
+import { type ClusterDraft, clusterFiles, isSelfContained, waiversOf } from './cluster-files.ts';
+import { claimsOfDoubts, doubtsOf, type TrialDoubt } from './doubts.ts';
 import { requireNoProblems, type TrialOutput, TrialRunner } from './runner.ts';
 import type { ScenarioText } from './scenario.ts';
 import type { StoredRuns } from './stored-runs.ts';
@@ -40,11 +42,18 @@ export interface VariantContext {
   readonly store?: StoredRuns | undefined;
 }
 
+interface VariantVerdict extends TrialVerdict {
+  readonly unfinishedRuns: string[];
+  readonly doubts: readonly TrialDoubt[];
+}
+
 export class ClusterVariant {
   /** The text of each generated file, keyed by its path relative to the root. */
   readonly files: Map<string, string>;
   private readonly runner: TrialRunner;
   private readonly clusterHash: string;
+  /** Those of the judged runs, by their text. */
+  private readonly caveats = new Map<string, CaveatResult>();
 
   /** `directory` is relative to the root, and empty for the root itself. */
   constructor(
@@ -87,6 +96,9 @@ export class ClusterVariant {
       },
     );
     if (output.result.interrupted) throw new Interrupted();
+
+    if (subject === 'judged')
+      for (const caveat of output.result.caveats ?? []) this.caveats.set(caveat.text, caveat);
     return output;
   }
 
@@ -120,15 +132,20 @@ export class ClusterVariant {
   }
 
   /** Judges the runs of all variants, and saves those that the report lists for their harm. */
-  verdict(claims: readonly ReportClaim[]): TrialVerdict & { readonly unfinishedRuns: string[] } {
+  verdict(claims: readonly ReportClaim[]): VariantVerdict {
     const { record } = this.context;
     const unfinishedRuns = describeUnfinishedRuns(record);
     const unknownClaims = unfinishedRuns.map((): ReportClaim => ({ holds: 'unknown' }));
-    const { status, otherHarms } = decideVerdict(record, [...claims, ...unknownClaims]);
+    const doubts = doubtsOf([...this.caveats.values()], waiversOf(this.draft), this.draft.secrets);
+    const { status, otherHarms } = decideVerdict(record, [
+      ...claims,
+      ...unknownClaims,
+      ...claimsOfDoubts(doubts),
+    ]);
     const saved = otherHarms.map(({ source: text, ...harm }) =>
       text === undefined ? harm : { ...harm, scenario: this.save({ name: harm.run, text }) },
     );
-    return { status, otherHarms: saved, unfinishedRuns };
+    return { status, otherHarms: saved, unfinishedRuns, doubts };
   }
 
   /** Returns a scenario's file path. Appends a number if different scenario names map to the same path. */

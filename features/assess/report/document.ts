@@ -13,6 +13,7 @@ import {
 } from '../../../report/document/document.ts';
 import { roundDuration } from '../../../report/document/wording.ts';
 import { verdictWithReleases } from '../../../report/summary/release-remarks.ts';
+import { describeDoubt, openDoubts } from '../../trials/doubts.ts';
 import {
   clusterName,
   collectReplayFiles,
@@ -194,6 +195,10 @@ function checksOf(assessment: Assessment, options: ExplainOptions): DocumentChec
     ...(assessment.unfinishedRuns ?? []).map((message) => ({
       name: 'all runs finish normally',
       failure: { message, blocks: [] },
+    })),
+    ...openDoubts(assessment.doubts).map((doubt) => ({
+      name: `no run has \`${doubt.code}\``,
+      failure: { message: describeDoubt(doubt), blocks: [] },
     })),
     ...(interrupted ? [{ name: 'all failures are tested', failure: stopped }] : []),
   ];

@@ -9,6 +9,7 @@ import {
   whenAny,
 } from '../../../report/document/wording.ts';
 import { pluralize } from '../../../report/text/units.ts';
+import { describeDoubt } from '../../trials/doubts.ts';
 import { describeBrokenService } from '../../trials/report.ts';
 import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';
@@ -45,6 +46,7 @@ export function unknownSection(assessment: Assessment): Section[] {
     'Unknowns',
     list([
       ...(assessment.unfinishedRuns ?? []),
+      ...(assessment.doubts ?? []).map(describeDoubt),
       ...missingFailures(assessment.account).map(describeUntried),
       ...texts,
     ]),

@@ -10,6 +10,7 @@ import {
 } from '../../../report/document/document.ts';
 import { capitalized, joinNames, roundDuration } from '../../../report/document/wording.ts';
 import { pluralize } from '../../../report/text/units.ts';
+import { claimsOfDoubts, doubtClauses } from '../../trials/doubts.ts';
 import { brokenClauses, brokenState, describeOtherHarm } from '../../trials/report.ts';
 import { decideVerdict } from '../../trials/verdict.ts';
 import type { BrokenService } from '../../trials/working-services.ts';
@@ -41,7 +42,12 @@ export function overallStatus(assessment: Assessment): Status {
   const unknownClaims = (assessment.unfinishedRuns ?? []).map(
     () => ({ holds: 'unknown' }) as const,
   );
-  return isHarmed ? 'fail' : decideVerdict([], [...claimsOf(assessment), ...unknownClaims]).status;
+  return isHarmed
+    ? 'fail'
+    : decideVerdict(
+        [],
+        [...claimsOf(assessment), ...unknownClaims, ...claimsOfDoubts(assessment.doubts)],
+      ).status;
 }
 
 export function formatAssessmentVerdict(assessment: Assessment): string {
@@ -65,6 +71,7 @@ export function formatAssessmentVerdict(assessment: Assessment): string {
       ({ kind }) => `no ${kind} failure was tested, although the files configure ${kind}s`,
     ),
     describeAcceptedRows(rows),
+    ...doubtClauses(assessment.doubts),
     unmeasured.length > 0 &&
       `${joinNames(unmeasured)} ${unmeasured.length > 1 ? 'were' : 'was'} not measured`,
     only?.skipped && `\`--only ${only.text}\` skipped ${pluralize(only.skipped, 'failure')}`,

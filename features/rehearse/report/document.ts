@@ -17,6 +17,7 @@ import { verdictWithReleases } from '../../../report/summary/release-remarks.ts'
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { listJudgements } from '../../changes/changes.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
+import { describeDoubt, doubtClauses } from '../../trials/doubts.ts';
 import {
   brokenClauses,
   brokenState,
@@ -165,12 +166,13 @@ export function runbookDocument(
 
 /** The sections that both the report and the runbook have. */
 function sharedSections(rehearsal: Rehearsal, { cluster }: RolloutClusters) {
-  const { warnings, assumptions, unknowns, changes } = rehearsal;
+  const { warnings, assumptions, unknowns, changes, doubts = [] } = rehearsal;
+  const waived = doubts.filter(({ because }) => because !== undefined).map(describeDoubt);
   const changed = [...changeTexts(changes), ...adviceTexts(changes.settings, cluster)];
   return {
     changes: section('What changes', list(changed)),
     failure: section('Why it fails', failureBlocks(rehearsal)),
-    unknowns: section('Not known', list(unknowns)),
+    unknowns: section('Not known', list([...unknowns, ...waived])),
     warnings: section('Warnings', list(warnings)),
     preparations: section('Before you begin', preparationBlocks(rehearsal), 'details'),
     runbook: section('Runbook', runbookBlocks(rehearsal), 'details'),
@@ -189,12 +191,14 @@ function verdictOf(rehearsal: Rehearsal): string {
   const harm = rehearsal.otherHarms?.find(({ fails }) => fails);
   if (harm) return `${subject} fails: ${describeOtherHarm(harm)}`;
   if (interrupted) return 'the rehearsal was interrupted';
-  if (status === 'unknown') return `whether ${subject} works is not known`;
+  if (status === 'unknown')
+    return [`whether ${subject} works is not known`, ...doubtClauses(rehearsal.doubts)].join('; ');
 
   return [
     `${subject} works in ${pluralize(steps.length, 'step')}`,
     describeLongestWait(steps),
     ...caveatsOfPass(rehearsal),
+    ...doubtClauses(rehearsal.doubts),
   ].join('; ');
 }
 
