@@ -22,6 +22,7 @@ import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import {
   areMonitorsStarting,
   findUndecidedCheck,
+  stepsToCome,
   type UndecidedCheck,
   unseenChecks,
 } from '../../timeline/assertions/undecided.ts';
@@ -232,15 +233,9 @@ export class ServedRunController {
 }
 
 /** Returns a step, other than a `wait`, that was still to come. The clients were not tested with it. */
-function findMissedStep({
-  scenario,
-  stepTracker: { begun, running },
-}: StepContext): Step | undefined {
-  const steps = allSteps(scenario.timeline);
-  const finished = [...begun].filter(([path]) => !running.has(path)).map(([, step]) => step);
-  const skipped = steps.filter(({ skip }) => skip !== undefined);
-  const settled = new Set([...begun.values(), ...allSteps([...finished, ...skipped])]);
-  return steps.find((step) => !settled.has(step) && step.verb !== 'wait' && !('steps' in step));
+function findMissedStep(context: StepContext): Step | undefined {
+  const steps = stepsToCome(allSteps(context.scenario.timeline), context);
+  return steps.find((step) => step.verb !== 'wait' && !('steps' in step));
 }
 
 export function clientPorts({ registry, scenario }: StepContext): ServedRunApi['ports'] {

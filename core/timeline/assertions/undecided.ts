@@ -56,7 +56,7 @@ function claimAboutWholeRun({ workloads, fails }: ScenarioModel): Subject | unde
 }
 
 /** Omits the steps of a skipped group, and those that a finished group has passed over, as with `choose`. */
-function stepsToCome(steps: readonly Step[], { stepTracker }: StepContext): Step[] {
+export function stepsToCome(steps: readonly Step[], { stepTracker }: StepContext): Step[] {
   const { begun, running } = stepTracker;
   const finished = [...begun].filter(([path]) => !running.has(path)).map(([, step]) => step);
   const skipped = steps.filter(({ skip }) => skip !== undefined);
