@@ -107,7 +107,10 @@ export class BoundNames {
   /** Returns the values of these names as a text to compare, or undefined if one is not bound yet. */
   valuesOf(names: readonly string[]): string | undefined {
     if (!names.every((name) => this.has(name))) return undefined;
-    return JSON.stringify(names.map((name) => [this.peek(name), this.peek(name, 'id')]));
+
+    // Each round of a loop binds a step's name again, and only its time tells the rounds apart.
+    const values = names.map((name) => [this.peek(name), this.peek(name, 'id'), this.timeOf(name)]);
+    return JSON.stringify(values);
   }
 
   hostsOf(name: string): readonly string[] | undefined {
