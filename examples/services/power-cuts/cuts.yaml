@@ -7,9 +7,7 @@ timeline:
   - repeat: ${{ params.cuts }}
     steps:
       - { wait: 1s, as: up }
-      - expect: { measure: users.acknowledged-writes, since: up, is: at least 5 }
-        within: 1m
-        without: { warning: check/not-verified, because: this only provides writes for the cut }
+      - { expect: { measure: users.acknowledged-writes, since: up, is: at least 5 }, within: 1m }
       - { fault: power-off, host: "each ${{ params.role }}", torn: "${{ params.torn }}" }
       - { wait: 1s }
       - { heal: everything }
