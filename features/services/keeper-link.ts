@@ -12,7 +12,14 @@ import { waitForExitError } from '../real/machine/exit-error.ts';
 import { loaderVariables } from '../real/machine/programs.ts';
 import type { NetworkAnswer, NetworkCall, NetworkRequest } from './keeper/network-protocol.ts';
 import { ProcessTree } from './keeper/process-tree.ts';
-import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';
+import type {
+  CloseRequest,
+  InspectRequest,
+  KeeperEvent,
+  KeeperMessage,
+  KeeperRequest,
+  UsedPaths,
+} from './keeper/protocol.ts';
 
 export type KeeperSpawner = (command: readonly string[], stdio: StdioOptions) => ChildProcess;
 
@@ -41,7 +48,7 @@ export class KeeperLink {
   isClosed = false;
   private readonly keeper: ChildProcess;
   /** Resolves the pending `request` calls, oldest first. The keeper confirms them in order, so they need no ids. */
-  private readonly pendingRequests: (() => void)[] = [];
+  private readonly pendingRequests: ((used: UsedPaths | undefined) => void)[] = [];
   /** The pending network calls, by number. Their answers may come in any order. */
   private readonly openCalls = new Map<number, (result: CallResult) => void>();
   private nextCallNumber = 0;
@@ -50,7 +57,7 @@ export class KeeperLink {
     const command = [process.execPath, keeperScript(), this.runId, this.directory];
     this.keeper = spawner(command, ['ignore', 'ignore', 'pipe', 'ipc']);
     this.keeper.on('message', (message: KeeperMessage, handle) => {
-      if (message.kind === 'done') this.pendingRequests.shift()!();
+      if (message.kind === 'done') this.pendingRequests.shift()!(message.used);
       else if (message.kind === 'network') this.settle(message.call, { ...message, handle });
       else onEvent(message);
     });
@@ -92,12 +99,12 @@ export class KeeperLink {
     this.openCalls.delete(call);
   }
 
-  /** Resolves when the keeper has carried out the request, or has ended. */
-  request(request: KeeperRequest): Promise<void> {
+  /** Resolves when the keeper has carried out the request, or has ended. Only `inspect` has a result. */
+  request(request: KeeperRequest | InspectRequest): Promise<UsedPaths | undefined> {
     this.keeper.send(request, () => {});
     return Promise.race([
-      new Promise<void>((resolve) => this.pendingRequests.push(resolve)),
-      this.ended,
+      new Promise<UsedPaths | undefined>((resolve) => this.pendingRequests.push(resolve)),
+      this.ended.then(() => undefined),
     ]);
   }
 

@@ -35,8 +35,16 @@ import { OutputForwarder } from './output-forwarder.ts';
 import { OutputPipes } from './output-pipes.ts';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
-import type { CloseRequest, Input, KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
+import type {
+  CloseRequest,
+  Input,
+  InspectRequest,
+  KeeperMessage,
+  KeeperRequest,
+  Launch,
+} from './protocol.ts';
 import { type Shell, spawnShell } from './spawn.ts';
+import { findUsedPaths } from './used-paths.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
 const DRAIN_MS = 1_000;
@@ -73,8 +81,11 @@ function tell(message: KeeperMessage): void {
   if (process.connected) process.send!(message, () => {});
 }
 
-async function handle(request: KeeperRequest | CloseRequest): Promise<void> {
+async function handle(request: KeeperRequest | InspectRequest | CloseRequest): Promise<void> {
   if (request.kind === 'close') return close(request.keepsDirectory);
+  if (request.kind === 'inspect')
+    return tell({ kind: 'done', used: findUsedPaths(request.ids.flatMap(pidsOnMachine)) });
+
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
@@ -82,6 +93,11 @@ async function handle(request: KeeperRequest | CloseRequest): Promise<void> {
   else if (request.kind === 'input') write(processes.get(request.id)?.input, request.input);
   else signal(processes.get(request.id), `SIG${request.signal}`);
   tell({ kind: 'done' });
+}
+
+function pidsOnMachine(id: number): number[] {
+  const kept = processes.get(id);
+  return kept && !kept.launch.container ? kept.tree.find() : [];
 }
 
 function write(pipe: InputPipe | undefined, { bytes, isLast }: Input): void {
@@ -196,7 +212,7 @@ for (const event of ['disconnect', 'SIGTERM', 'SIGINT', 'SIGHUP', 'uncaughtExcep
 // Other users may traverse the root, so that a command can hand its own directory to another user.
 mkdirSync(root, { mode: 0o711 });
 let requests = Promise.resolve();
-process.on('message', (request: KeeperRequest | NetworkCall) => {
+process.on('message', (request: KeeperRequest | InspectRequest | NetworkCall) => {
   if (request.kind === 'network') void answerNetworkCall(request, processes);
   else requests = requests.then(() => handle(request));
 });

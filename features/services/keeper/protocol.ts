@@ -67,6 +67,23 @@ export interface Poll extends Pick<Launch, 'command' | 'args'> {
   readonly timeoutMs: number;
 }
 
+/** Where some running processes can write. */
+export interface UsedPaths {
+  readonly files: readonly WritableFile[];
+  readonly workingDirectories: readonly string[];
+}
+
+export interface WritableFile {
+  readonly path: string;
+  readonly isWriteOnly: boolean;
+}
+
+/** Asks for the `UsedPaths` of those processes that still run outside a container. */
+export interface InspectRequest {
+  readonly kind: 'inspect';
+  readonly ids: readonly number[];
+}
+
 export type KeeperRequest =
   | { readonly kind: 'start'; readonly id: number; readonly launch: Launch }
   | { readonly kind: 'input'; readonly id: number; readonly input: Input }
@@ -102,4 +119,5 @@ export type KeeperEvent =
     };
 
 /** `done` answers the oldest open request. */
-export type KeeperMessage = KeeperEvent | NetworkAnswer | { readonly kind: 'done' };
+export type KeeperMessage =
+  KeeperEvent | NetworkAnswer | { readonly kind: 'done'; readonly used?: UsedPaths };
