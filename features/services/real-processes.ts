@@ -26,7 +26,7 @@ import { MemberDisks } from './disk/member-disks.ts';
 import { inheritedEnvironment } from './environment.ts';
 import type { ClusterImages } from './image/cluster-images.ts';
 import { launchInImage } from './image/launch.ts';
-import type { KeeperEvent, KeeperRequest, Launch } from './keeper/protocol.ts';
+import type { KeeperEvent, KeeperRequest, Launch, UsedPaths } from './keeper/protocol.ts';
 import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
 import { IsolatedHosts } from './network/isolated-hosts.ts';
@@ -56,6 +56,8 @@ export class RealProcesses {
   servers: ServedRunApi['ports'] = [];
   /** Set by `open`, if the cluster has isolated disks. */
   disks: MemberDisks | undefined;
+  /** By host: what its processes were using at each signal and power failure. Only with isolated disks. */
+  readonly usedPaths = new Map<string, UsedPaths[]>();
   /** Set by `open`. */
   private network!: ProcessNetwork;
   /** By the name of the stand-in. */
@@ -125,6 +127,7 @@ export class RealProcesses {
 
     const disks = await MemberDisks.open({ cluster, seed, pace }, spawnAsRoot);
     gateway.onDiskCommand = (...command) => disks.onCommand(...command);
+    disks.onHalt = (host) => this.inspect(host);
     this.disks = disks;
     return disks.mounts;
   }
@@ -142,6 +145,12 @@ export class RealProcesses {
     await this.network.keeperOf(this.started[request.id]!.host)?.request(request);
   }
 
+  private async inspect(host: string): Promise<void> {
+    const ids = this.started.flatMap((process, id) => (process.host === host ? id : []));
+    const used = await this.network.keeperOf(host)?.request({ kind: 'inspect', ids });
+    if (used) this.usedPaths.getOrInsert(host, []).push(used);
+  }
+
   private onRequest(request: ProcessRequest, nowUs: number): void {
     if (request.kind === 'start') return this.start(request, nowUs);
     const { name, pid } = request;
@@ -149,6 +158,10 @@ export class RealProcesses {
       (process) => process.name === name && process.pid === pid,
     );
     this.pace.holdFor(async () => {
+      // What a killed process has written is still at risk in a later power failure.
+      if (request.kind === 'signal' && this.disks && this.isMember(this.started[id]!))
+        await this.inspect(this.started[id]!.host);
+
       if (request.kind === 'signal')
         await this.tellKeeper({ kind: 'signal', id, signal: request.signal });
       else void this.tellKeeper({ kind: 'input', id, input: inputOf(request.input) });

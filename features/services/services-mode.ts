@@ -9,6 +9,7 @@ import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.t
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import { observeIdleDiskFaults } from './disk/idle-faults.ts';
+import { findOutsideFiles, type OutsideFile } from './disk/outside-files.ts';
 import { observeLayerFiles, observeSparedData } from './disk/spared-data.ts';
 import { earlyEndHooks } from './early-end.ts';
 import { failOnExitAtStart, observeUnusableClients, watchRestartedMembers } from './exits.ts';
@@ -21,6 +22,11 @@ import { SERVICES_RULES } from './rules/index.ts';
 
 /** Long enough for a client that is about to give up to print why. */
 const COMMAND_GRACE_US = 5_000_000;
+/**
+ * A restart may replay a file and then remove it, so a power cut looks for files at once. A long search would stall the
+ * run, so the complete one waits for its end.
+ */
+const MAX_FILES_AT_POWER_CUT = 2_000;
 
 export function servicesMode(
   processes: RealProcesses,
@@ -53,15 +59,26 @@ export function servicesMode(
       const stepTimes = stalls.attach(timelineRun);
 
       let setupEndUs = 0;
-      let sinceEpochMs = 0;
+      let sinceEpochMs = Date.now();
 
       const spared: SparedFiles[] = [];
+      const outsideFiles = new Map<string, OutsideFile[]>();
+      const searchOutsideDisk = (host: string, maxFiles: number) => {
+        const launches = processes.commands.allFirstLaunches.flatMap((first) =>
+          first.host === host ? first.launch : [],
+        );
+        const used = processes.usedPaths.get(host) ?? [];
+        const files = findOutsideFiles(launches, used, sinceEpochMs, maxFiles);
+        outsideFiles.set(host, [...(outsideFiles.get(host) ?? []), ...files]);
+      };
+
       if (processes.disks)
         processes.disks.onDataLoss = (host) => {
           const launches = processes.commands.allFirstLaunches.filter(
             (launch) => launch.host === host,
           );
           spared.push(...findSparedFiles(launches, sinceEpochMs));
+          searchOutsideDisk(host, MAX_FILES_AT_POWER_CUT);
         };
 
       return {
@@ -77,15 +94,16 @@ export function servicesMode(
         },
         afterSetup() {
           setupEndUs = timelineRun.timeline.now;
-          sinceEpochMs = Date.now();
+          if (timelineRun.scenario.cluster.disk.writeBack !== 'never') sinceEpochMs = Date.now();
           stalls.beginTimeline();
           processes.disks?.beginTimeline();
         },
         async afterFinalChecks() {
           stalls.endTimeline();
           for (const files of spared) observeLayerFiles(files, timelineRun);
+          for (const host of outsideFiles.keys()) searchOutsideDisk(host, Infinity);
           observeSparedData(
-            { launches: processes.commands.allFirstLaunches, sinceEpochMs },
+            { launches: processes.commands.allFirstLaunches, outsideFiles, sinceEpochMs },
             timelineRun,
           );
           if (processes.disks) observeIdleDiskFaults(processes.disks, timelineRun);

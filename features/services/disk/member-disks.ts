@@ -32,6 +32,8 @@ interface PendingCommand {
 
 export class MemberDisks {
   readonly powerCuts: MemberPowerCut[] = [];
+  /** Called when a host's power begins to fail. Its processes are killed only once this has resolved. */
+  onHalt: ((host: string) => Promise<void>) | undefined;
   /** Called when a host has lost its unsynced data, and has no processes. */
   onDataLoss: ((host: string) => void) | undefined;
   private readonly pending: PendingCommand[] = [];
@@ -75,7 +77,8 @@ export class MemberDisks {
     const beginning = commands.map(({ host, command }) =>
       this.mounts.perform(host, command.verb === 'power-failure' ? { verb: 'halt' } : command),
     );
-    await Promise.all(beginning);
+    const halted = commands.filter(({ command }) => command.verb === 'power-failure');
+    await Promise.all([...beginning, ...halted.map(({ host }) => this.onHalt?.(host))]);
 
     this.pace.holdFor(async () => {
       const cuts = await Promise.all(commands.map((pending) => this.complete(pending, commands)));

@@ -1,24 +1,23 @@
 /** Observes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
-import { lstatSync, readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
+import { relative } from 'node:path';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
-import { isHarmlessFile, type SparedFiles } from '../image/layer-files.ts';
+import type { SparedFiles } from '../image/layer-files.ts';
 import type { MemberLaunch } from '../started-commands.ts';
-
-const LOG_NAME = /\.(log|out|err)$/;
+import { mayHoldData, type OutsideFile } from './outside-files.ts';
 
 interface RealWriters {
   /** The first launch of each member and client, with its time. */
   readonly launches: readonly (MemberLaunch & { readonly atMs: number })[];
-  /** When the timeline began, by the machine's clock. */
+  /** By host: what its power failures have spared. */
+  readonly outsideFiles: ReadonlyMap<string, readonly OutsideFile[]>;
+  /** Since when writes are at risk, by the machine's clock. */
   readonly sinceEpochMs: number;
 }
 
 export function observeSparedData(
-  { launches, sinceEpochMs }: RealWriters,
+  { launches, outsideFiles, sinceEpochMs }: RealWriters,
   timelineRun: TimelineRun,
 ): void {
   const { scenario, observe } = timelineRun;
@@ -27,7 +26,8 @@ export function observeSparedData(
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
-      const paths = earlier.flatMap((launch) => changedScratchFiles(launch, sinceEpochMs));
+      const files = outsideFiles.get(host)?.filter((file) => mayHoldData(file, sinceEpochMs)) ?? [];
+      const paths = files.map(({ path }) => displayName(path, earlier)).sort();
       observe({ kind: 'files-spared', host, paths, isInContainer: false }, step);
     } else if (earlier.some(usesDataDirectory) && !hasMember(host, timelineRun)) {
       observe({ kind: 'client-data-spared', host }, step);
@@ -55,6 +55,12 @@ function unsyncedPowerFailures({ faultState, stepTracker }: TimelineRun) {
   });
 }
 
+/** The path of a scratch directory differs in each run, so a file in it gets its relative name. */
+function displayName(path: string, launches: readonly MemberLaunch[]): string {
+  const owner = launches.find(({ launch }) => path.startsWith(`${launch.directory}/`));
+  return owner ? relative(owner.launch.directory, path) : path;
+}
+
 /** A power failure of such a host gets its note when it is injected. */
 function hasMember(host: string, { scenario: { cluster } }: TimelineRun): boolean {
   const { roles } = cluster.hosts.find(({ name }) => name === host)!;
@@ -66,38 +72,4 @@ function usesDataDirectory({ launch }: MemberLaunch): boolean {
   const volumes = container?.mounts.map(({ source }) => source) ?? [];
   const texts = [command, ...args, ...Object.values(env), ...Object.values(files), ...volumes];
   return texts.some((text) => text?.includes(dataDirectory));
-}
-
-/** Leaves out the program's `files`, which Quorate itself writes at each start, and what holds no data. */
-function changedScratchFiles({ launch }: MemberLaunch, sinceEpochMs: number): string[] {
-  const { directory, files } = launch;
-  const paths = globSync('**', { cwd: directory, dot: true, followSymbolicLinks: false });
-
-  const mayHoldData = (path: string) => {
-    const status = lstatSync(join(directory, path), { throwIfNoEntry: false });
-    if (!status || status.mtimeMs < sinceEpochMs) return false;
-    return !isHarmlessFile(`/${path}`) && !isUnreadLog(path, status, directory);
-  };
-  return paths.filter((path) => !Object.hasOwn(files, path) && mayHoldData(path)).sort();
-}
-
-/** A name does not tell a write-ahead log from a diagnostic one. But a file that nobody has read has changed no check. */
-function isUnreadLog(path: string, status: Stats, directory: string): boolean {
-  const isUnread = status.isFile() && status.size > 0 && status.atimeMs <= status.birthtimeMs;
-  return LOG_NAME.test(path) && isUnread && recordsReads(directory);
-}
-
-/** False on a file system that is mounted with `noatime`. */
-function recordsReads(directory: string): boolean {
-  const path = join(directory, '.quorate-read-test');
-  try {
-    writeFileSync(path, 'test');
-    utimesSync(path, 0, 0);
-    readFileSync(path);
-    return lstatSync(path).atimeMs > 0;
-  } catch {
-    return false;
-  } finally {
-    rmSync(path, { force: true });
-  }
 }

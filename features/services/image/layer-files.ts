@@ -58,7 +58,7 @@ function changedFiles({ layer }: Container, sinceEpochMs: number): string[] {
   return below('/').sort();
 }
 
-function entriesOf(directory: string): Dirent[] {
+export function entriesOf(directory: string): Dirent[] {
   try {
     return readdirSync(directory, { withFileTypes: true });
   } catch {

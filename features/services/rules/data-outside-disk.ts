@@ -1,6 +1,6 @@
 /**
- * A power failure loses unsynced data only on the isolated disk. If a service has written elsewhere, in its scratch
- * directory or in the writable layer of its container, that data is safer than it would be on a real host.
+ * A power failure loses unsynced data only on the isolated disk. If a service has written elsewhere, on this
+ * machine or in the writable layer of its container, that data is safer than it would be on a real host.
  */
 
 import { msg } from '../../../core/base/errors/message.ts';
@@ -23,7 +23,7 @@ export const dataOutsideDisk: Rule = {
   code: 'check/data-outside-disk',
   effect: 'doubts',
   message:
-    'a real process on {host} has written {file} in its scratch directory, where a power failure loses nothing',
+    'a real process on {host} has written {file} outside its data directory, where a power failure loses nothing',
   hint: "If the file holds the service's data, move it to the data directory.",
   judge: {
     'files-spared'({ host, paths, isInContainer }) {

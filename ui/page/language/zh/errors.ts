@@ -740,7 +740,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
   'check/data-outside-disk': [
-    '{host} 上的一个真实进程在它的临时目录中写入了 {file}，断电不会使那里丢失任何内容',
+    '{host} 上的一个真实进程在它的数据目录之外写入了 {file}，断电不会使那里丢失任何内容',
     '如果该文件保存着服务的数据，请把它移到数据目录中。',
   ],
   'check/unreported-program': [

@@ -1,0 +1,138 @@
+/**
+ * Finds the files that real processes have written outside the isolated disk, where a power failure loses nothing.
+ *
+ * A file is the host's own if it is in a scratch directory, or if a process had it open for writing. In a working
+ * directory, or at a path that the program names, anybody may have written it. There it counts only if it is read back.
+ */
+
+import { readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
+import { entriesOf, isHarmlessFile } from '../image/layer-files.ts';
+import { statusOf } from '../image/root-paths.ts';
+import type { Launch, UsedPaths } from '../keeper/protocol.ts';
+
+const LOG_NAME = /\.(log|out|err)$/;
+const ABSOLUTE_PATH = /(?<=^|[\s=:,'"<>])(?:\/[\w.@+-]+)+/g;
+/** These are large, and no service keeps its data there. */
+const UNSEARCHED = ['.git', 'node_modules'];
+const KERNEL_PATH = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;
+
+export interface OutsideFile {
+  readonly path: string;
+  /** When it was found. */
+  readonly status: Stats;
+  /** Whether it may be a diagnostic log, or the file of a program that is not part of the run. */
+  readonly isHarmlessIfUnread: boolean;
+}
+
+/**
+ * @param launches those of one host
+ * @param maxFiles roughly how many files to look at in each kind of place
+ */
+export function findOutsideFiles(
+  launches: readonly Launch[],
+  used: readonly UsedPaths[],
+  sinceEpochMs: number,
+  maxFiles: number,
+): OutsideFile[] {
+  const onMachine = launches.filter(({ container }) => !container);
+  const openFiles = used.flatMap(({ files }) => files);
+  const sharedPlaces = unique([
+    ...onMachine.flatMap((launch) => [launch.cwd, ...pathsNamedBy(launch)]),
+    ...used.flatMap(({ workingDirectories }) => workingDirectories),
+  ]);
+
+  const own = new Set([
+    ...filesAt(
+      launches.map(({ directory }) => directory),
+      maxFiles,
+    ),
+    ...openFiles.map(({ path }) => path),
+  ]);
+  const isLikeLog = (path: string) =>
+    LOG_NAME.test(path) || openFiles.some((file) => file.path === path && file.isWriteOnly);
+
+  return unique([...own, ...filesAt(sharedPlaces, maxFiles)]).flatMap((path) => {
+    const status = statusOf(path);
+    // Unlike the time of modification, `ctime` also shows a rename.
+    if (!status?.isFile() || status.ctimeMs < sinceEpochMs) return [];
+    if (isHarmlessFile(path) || launches.some((launch) => isWrittenAtStart(path, launch)))
+      return [];
+
+    return { path, status, isHarmlessIfUnread: !own.has(path) || isLikeLog(path) };
+  });
+}
+
+/**
+ * A name does not tell a write-ahead log from a diagnostic one. But a file that nobody has read has changed no check.
+ * Call at the end of the run. A file that is gone by then may have been read, and an empty one may be a marker.
+ */
+export function mayHoldData(file: OutsideFile, sinceEpochMs: number): boolean {
+  const { path, status, isHarmlessIfUnread } = file;
+  const current = statusOf(path);
+  const isSameFile = current?.ino === status.ino && current.birthtimeMs === status.birthtimeMs;
+  if (!isHarmlessIfUnread || !isSameFile || current.size === 0) return true;
+
+  const wasRead = current.atimeMs > Math.max(current.birthtimeMs, sinceEpochMs);
+  return wasRead || !recordsReads(dirname(path));
+}
+
+/** Leaves out inherited variables such as HOME, which say nothing about the program. */
+function pathsNamedBy({ command, args, env, files }: Launch): string[] {
+  const variables = Object.entries(env).flatMap(([name, value = '']) =>
+    value === process.env[name] ? [] : value,
+  );
+  const texts = [command, ...args, ...variables, ...Object.values(files)];
+  return texts.flatMap((text) => text.match(ABSOLUTE_PATH) ?? []);
+}
+
+/** Searches breadth first, so that a limit cuts off the depths of a large tree, and not a small one beside it. */
+function filesAt(places: readonly string[], maxFiles: number): string[] {
+  const paths = places.map((place) => resolve(place)).filter((path) => !KERNEL_PATH.test(path));
+  const directories = new Set(paths.filter((path) => statusOf(`${path}/`)?.isDirectory()));
+  const files = paths.filter((path) => !directories.has(path));
+
+  // Iterating a Set also visits what is added meanwhile.
+  for (const directory of directories) {
+    if (files.length + directories.size > maxFiles) break;
+
+    for (const entry of entriesOf(directory)) {
+      const path = join(directory, entry.name);
+      if (entry.isFile()) files.push(path);
+      else if (entry.isDirectory() && !UNSEARCHED.includes(entry.name) && !isCommon(directory))
+        directories.add(path);
+    }
+  }
+  return files;
+}
+
+/** Whether the whole machine uses the directory, so that its subdirectories belong to other programs. */
+function isCommon(directory: string): boolean {
+  return ['/', tmpdir(), homedir()].includes(directory);
+}
+
+/** Whether the file is one of the program's `files`, and the next start finds it as Quorate writes it. */
+function isWrittenAtStart(path: string, { directory, files, keepsExistingFiles }: Launch): boolean {
+  return Object.entries(files).some(
+    ([name, content]) =>
+      join(directory, name) === path &&
+      (!keepsExistingFiles || readFileSync(path, 'utf8') === content),
+  );
+}
+
+/** False on a file system that is mounted with `noatime`. */
+function recordsReads(directory: string): boolean {
+  const path = join(directory, `.quorate-read-test-${process.pid}.lock`);
+  try {
+    writeFileSync(path, 'test');
+    utimesSync(path, 0, 0);
+    readFileSync(path);
+    return statusOf(path)!.atimeMs > 0;
+  } catch {
+    return false;
+  } finally {
+    rmSync(path, { force: true });
+  }
+}
