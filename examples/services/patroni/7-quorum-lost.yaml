@@ -1,5 +1,5 @@
 name: Patroni recovers after ZooKeeper has lost its quorum
-matrix: { twin: [{ name: none, limit: 90s }, { name: tight-limit, limit: 1s }] }
+matrix: { twin: [{ name: none, limit: 90s }, { name: tight-limit, limit: 10ms }] }
 cluster: ./cluster.yaml
 timeline:
   - { fault: kill, process: each follower QuorumPeerMain }
