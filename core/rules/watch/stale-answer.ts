@@ -38,6 +38,20 @@ export function examples(): Example[] {
       gives: { says: 'still false when `within` expired' },
     },
     {
+      shows: 'a command that only sleeps explains nothing',
+      scenario: afterPauseOf('each follower', '{ wait: 1s }', '{ host: c1, run: sleep 20 }'),
+      gives: { says: 'still false when `within` expired' },
+    },
+    {
+      shows: 'a later command has ended the answer',
+      scenario: afterPauseOf(
+        'any follower',
+        '{ wait: 5s }',
+        '{ host: leader QuorumPeerMain, run: pkill -9 java }',
+      ),
+      gives: 'nothing',
+    },
+    {
       shows: 'it keeps its quorum',
       scenario: afterPauseOf('any follower', '{ wait: 1s }'),
       gives: 'nothing',

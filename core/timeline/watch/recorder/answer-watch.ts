@@ -3,25 +3,26 @@
  *
  * Such an answer may only mean that the cluster has not noticed the trigger yet. In "whenever a server is paused, there
  * is a leader within a minute", the old leader answers at once, steps down ten seconds later, and may never be replaced.
- * So if the answer becomes false within the short watch, and no new fault explains that, it must be true again by the
+ * So if the answer becomes false within the short watch, and no later fault or command explains that, it must be true again by the
  * window's deadline.
  */
 
 import { messageAt } from '../../../base/errors/message.ts';
 import { leaves, type Whenever } from '../../../scenario/step-parts.ts';
 import { CheckRun } from '../../assertions/check-run.ts';
-import { lastFaultUs } from '../../assertions/new-lines.ts';
 import { SignalRecording } from '../../assertions/signal-recording.ts';
 import { isStepError } from '../../failure-draft.ts';
 import type { RunContext } from '../../run-context.ts';
 import type { Window } from '../../temporal/within.ts';
 import type { StepView } from '../../view/step-view.ts';
 import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
+import type { StepLog } from './step-log.ts';
 import { CHECKS_OF_THE_PAST } from './watchable-checks.ts';
 
 interface WatchedWindow {
   readonly window: Window;
-  hasFallen: boolean;
+  /** When the answer became false. */
+  fellUs?: number;
 }
 
 export class AnswerWatch {
@@ -31,17 +32,20 @@ export class AnswerWatch {
   /** Records the answer from now on, in a view of its own, which leaves the trace as it is. */
   constructor(
     private readonly context: RunContext,
-    private readonly rule: Whenever,
+    private readonly steps: StepLog,
+    readonly rule: Whenever,
     world: StepView,
   ) {
-    // These count only what follows the trigger, so they cannot have been true before it.
-    if (leaves(rule.answer).some(({ expectation }) => CHECKS_OF_THE_PAST.includes(expectation)))
-      return;
+    // The others count only what follows the trigger, so they cannot have been true before it.
+    const ofState = rule.answer.filter((check) =>
+      leaves([check]).every(({ expectation }) => !CHECKS_OF_THE_PAST.includes(expectation)),
+    );
+    if (ofState.length === 0) return;
 
     world.isQuiet = true;
     try {
       const onQuietAnswer = () => this.recording?.sample();
-      const run = new CheckRun(context, rule.answer, world, { follows: true, onQuietAnswer });
+      const run = new CheckRun(context, ofState, world, { follows: true, onQuietAnswer });
       this.recording = new SignalRecording(context.timeline, run, {
         overlooksRoutine: true,
         onSample: ({ holds }) => this.onSample(holds === true, holds === false),
@@ -66,32 +70,37 @@ export class AnswerWatch {
     if (samples.length === 0 || !isStale) return;
 
     const { lane, now } = this.context.timeline;
-    const watched = { window, hasFallen: false };
+    const watched: WatchedWindow = { window };
     this.windows.add(watched);
     lane.at(Math.max(now, Math.min(window.deadline, window.start + SHORT_WATCH_US)), () => {
-      if (!watched.hasFallen) this.windows.delete(watched);
+      if (watched.fellUs === undefined) this.windows.delete(watched);
     });
   }
 
   private onSample(isTrue: boolean, isFalse: boolean): void {
     const { timeline } = this.context;
     for (const watched of this.windows) {
-      if (watched.hasFallen && isTrue) this.windows.delete(watched);
-      if (watched.hasFallen || !isFalse) continue;
+      if (watched.fellUs !== undefined && isTrue) this.windows.delete(watched);
+      if (watched.fellUs !== undefined || !isFalse) continue;
 
-      if ((lastFaultUs(this.context) ?? 0) > watched.window.start) this.windows.delete(watched);
-      else {
-        watched.hasFallen = true;
-        timeline.lane.at(Math.max(timeline.now, watched.window.deadline), () =>
-          this.onDeadline(watched),
-        );
-      }
+      watched.fellUs = timeline.now;
+      // A step shows only afterwards what it has done, so the cause is judged at the deadline.
+      const deadlineUs = Math.max(timeline.now, watched.window.deadline);
+      timeline.lane.at(deadlineUs, () => this.onDeadline(watched));
     }
   }
 
   private onDeadline(watched: WatchedWindow): void {
-    if (!this.windows.delete(watched)) return;
+    if (!this.windows.delete(watched) || this.hasLaterCause(watched)) return;
     const saw = messageAt(this.recording!.run.evaluate(), 'saw');
     this.context.observe({ kind: 'answer-lapsed', saw }, this.rule);
+  }
+
+  /** Whether the timeline has changed something between the trigger and the fall. Faults in a row count as one. */
+  private hasLaterCause({ window, fellUs }: WatchedWindow): boolean {
+    const changes = this.steps.actions.filter(({ isQuery, isHeal }) => !isQuery && !isHeal);
+    return [...changes, ...this.context.faultState.disruptiveCommands].some(
+      ({ beganUs }) => beganUs > window.start + INSTANT_US && beganUs <= fellUs!,
+    );
   }
 }

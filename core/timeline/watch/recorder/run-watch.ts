@@ -53,17 +53,16 @@ export class RunWatch implements RunObserver {
   }
 
   get needsOvertime(): boolean {
-    return (
-      this.earliestEndUs > this.context.timeline.now ||
-      this.answers.some(({ isPending }) => isPending) ||
-      this.unfinishedCheck !== undefined
-    );
+    return this.earliestEndUs > this.context.timeline.now || this.unfinishedCheck !== undefined;
   }
 
   /** A check that has passed, but has not been recorded for long enough. */
   get unfinishedCheck(): Subject | undefined {
     const { now } = this.context.timeline;
-    return [...this.followed].find((check) => runNeededUntilUs(this.stateOf(check)) > now)?.check;
+    const followed = [...this.followed].find(
+      (check) => runNeededUntilUs(this.stateOf(check)) > now,
+    );
+    return followed?.check ?? this.answers.find(({ isPending }) => isPending)?.rule;
   }
 
   /** Ends the watch of a run that goes on, so that what happens later does not count against its checks. */
@@ -79,7 +78,7 @@ export class RunWatch implements RunObserver {
   /** Begins to watch the answer of a rule. Undefined if this run has no short watch. */
   watchAnswer(rule: Whenever, world: StepView): AnswerWatch | undefined {
     if (!this.profile.hasShortWatch) return undefined;
-    this.answers.push(new AnswerWatch(this.context, rule, world));
+    this.answers.push(new AnswerWatch(this.context, this.recorder.steps, rule, world));
     return this.answers.at(-1);
   }
 
