@@ -77,7 +77,14 @@ function alsoAccepting(usual: Type<unknown>, accepts: (text: string) => boolean)
 
 /** Properties that the server or its clients read, without `zookeeper.`. */
 const UNDECLARED_KEYS =
-  /^(authProvider\..*|metricsProvider\.http(Port|Host)|datadir\.autocreate|client\.secure|sasl\.client|sasl\.(client|server)config|quorum\.auth\.\w+\.saslLoginContext|X509AuthenticationProvider\.superUser|watchManagerName|clientCnxnSocket|nio\.numSelectorThreads|multiAddress\.reachabilityCheckTimeoutMs|jute\.maxbuffer\.extrasize|multiRead\.maxOps|request\.timeout|version)$/;
+  /^(authProvider\..*|datadir\.autocreate|client\.secure|sasl\.client|sasl\.(client|server)config|quorum\.auth\.\w+\.saslLoginContext|X509AuthenticationProvider\.superUser|watchManagerName|clientCnxnSocket|nio\.numSelectorThreads|multiAddress\.reachabilityCheckTimeoutMs|jute\.maxbuffer\.extrasize|multiRead\.maxOps|request\.timeout|version)$/;
+/** Real properties that affect only speed, memory, logs or metrics. */
+const TUNING_KEYS = [
+  /^(commitProcessor|messageTracker|metricsProvider|pathStats|jmx\.log4j|jvm\.pause)\./,
+  /^(nio\.(numWorkerThreads|directBufferBytes)|netty\.advancedFlowControl\.enabled)$/,
+  /^((leader|follower)\.nodelay|max(GetChildren)?ResponseCacheSize|maxBatchSize)$/,
+  /^(watcherClean(IntervalInSeconds|ThreadsNum|Threshold)|intBufferStartingSizeBytes|traceFile)$/,
+];
 /** Variables that `zkEnv.sh` and `zkServer.sh` read. */
 const VARIABLES =
   /^((SERVER_|CLIENT_)?JVMFLAGS|JMX(DISABLE|LOCALONLY|PORT)|ZK_(SERVER|CLIENT)_HEAP|ZOO(CFG|CFGDIR|PIDFILE|_LOG_DIR|_LOG_FILE|_DATADIR_AUTOCREATE_DISABLE))$/;
@@ -124,7 +131,9 @@ export const zooCfg: ConfigurationFile = {
   factsOf: undeclaredFacts,
   misread: misreadSwitch,
   bearsOnRecovery: (key) => isNotedProperty(key) || key === 'oraclePath',
-  reads: (name) => isNotedProperty(name) || UNDECLARED_KEYS.test(name) || VARIABLES.test(name),
+  reads: (name) =>
+    isNotedProperty(name) ||
+    [UNDECLARED_KEYS, VARIABLES, ...TUNING_KEYS].some((keys) => keys.test(name)),
   ensemble: listedServers,
   beside: myidFile,
 };

@@ -92,9 +92,9 @@ describe('single braces', () => {
       'timeline: [{ host: m1, run: id, as: a }, { host: m1, run: "echo ${a.stdout}" }]',
       'single-braces',
     ],
-    [withConf('my.dir: "${data}/name"'), 'single-braces'],
-    [withConf('my.dir: "${data}/name", data: /d'), ''],
-    [withConf('my.dir: "${hadoop.tmp.dir}/name"'), ''],
+    [withConf('traceFile: "${data}/name"'), 'single-braces'],
+    [withConf('traceFile: "${data}/name", data: /d'), 'ignored-property'],
+    [withConf('traceFile: "${hadoop.tmp.dir}/name"'), ''],
   ])('single braces get a note only if they look like a placeholder: %s', async (text, notes) =>
     expect(await notesOf(text)).toBe(notes),
   );
