@@ -19,14 +19,18 @@ export interface TrialDoubt {
   readonly because?: string;
 }
 
-/** Returns at most one doubt for each code. Threads finish in any order, so its parts are sorted. */
+/**
+ * Returns at most one doubt for each code. Threads finish in any order, so its parts are sorted.
+ * @param unknownNames the unknown properties that the user has written into the cluster file
+ */
 export function doubtsOf(
   caveats: readonly CaveatResult[],
+  unknownNames: readonly string[],
   waivers: readonly Waiver[],
   secrets: Secrets,
 ): TrialDoubt[] {
   const properties = caveats.filter(({ doubt }) => doubt === 'property');
-  const names = unique(properties.map(({ name }) => name)).sort();
+  const names = unique([...properties.map(({ name }) => name), ...unknownNames]).sort();
   const behaviours = caveats.filter(({ doubt }) => doubt && doubt !== 'property');
   const texts = unique(behaviours.map(({ text }) => text)).sort();
 

@@ -136,7 +136,14 @@ export class ClusterVariant {
     const { record } = this.context;
     const unfinishedRuns = describeUnfinishedRuns(record);
     const unknownClaims = unfinishedRuns.map((): ReportClaim => ({ holds: 'unknown' }));
-    const doubts = doubtsOf([...this.caveats.values()], waiversOf(this.draft), this.draft.secrets);
+    const { draft } = this;
+    const unknownNames = draft.original.warnings.flatMap(({ suspect }) => suspect?.name ?? []);
+    const doubts = doubtsOf(
+      [...this.caveats.values()],
+      unknownNames,
+      waiversOf(draft),
+      draft.secrets,
+    );
     const { status, otherHarms } = decideVerdict(record, [
       ...claims,
       ...unknownClaims,

@@ -67,13 +67,15 @@ export function findOutsideFiles(
 
 /**
  * A name does not tell a write-ahead log from a diagnostic one. But a file that nobody has read has changed no check.
- * Call at the end of the run. A file that is gone by then may have been read, and an empty one may be a marker.
+ * Call at the end of the run. A file that is gone by then may have been read, and an empty one that is no log may be a
+ * marker.
  */
 export function mayHoldData(file: OutsideFile, sinceEpochMs: number): boolean {
   const { path, status, isHarmlessIfUnread } = file;
   const current = statusOf(path);
   const isSameFile = current?.ino === status.ino && current.birthtimeMs === status.birthtimeMs;
-  if (!isHarmlessIfUnread || !isSameFile || current.size === 0) return true;
+  if (!isHarmlessIfUnread || !isSameFile) return true;
+  if (current.size === 0 && !LOG_NAME.test(path)) return true;
 
   const wasRead = current.atimeMs > Math.max(current.birthtimeMs, sinceEpochMs);
   return wasRead || !recordsReads(dirname(path));

@@ -97,7 +97,8 @@ describe('an ensemble', () => {
       'rows',
     );
     expect({ code, rows }).toMatchObject({
-      code: 0,
+      // UNKNOWN, since `tcpKeepAlive` is not simulated.
+      code: 1,
       rows: [{ name: 'ash loses power', alike: ['elm', 'oak'], notes: [] }],
     });
     expect(ignoredKeys).toEqual({
