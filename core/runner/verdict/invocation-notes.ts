@@ -76,8 +76,9 @@ function checksOf(
 
   // Without a fault, this is -1, so the slice below covers all steps.
   const firstFaultIndex = steps.findIndex(isFault);
-  // Without a fault, any command shows at least that the cluster has started.
-  const isCheck = (step: Step) => canFail(step) || (firstFaultIndex < 0 && step.verb === 'run');
+  // Without a fault, any foreground command shows at least that the cluster has started.
+  const isCheck = (step: Step) =>
+    canFail(step) || (firstFaultIndex < 0 && step.verb === 'run' && !isBackground(step));
   const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(isCheck);
 
   return {
@@ -94,8 +95,12 @@ function canFail(step: Step): boolean {
   return ['expect', 'type', 'transcript'].includes(step.verb);
 }
 
-function canCommandFail({ text, result }: Step<'run'>): boolean {
-  const { exit, stdout, stderr, output, took } = result;
+function isBackground({ text }: Step<'run'>): boolean {
+  return /^.*&$/.test(text.trim());
+}
+
+function canCommandFail(step: Step<'run'>): boolean {
+  const { exit, stdout, stderr, output, took } = step.result;
   if (stdout ?? stderr ?? output ?? took) return true;
-  return exit !== 'any' && !ALWAYS_SUCCEEDS.test(text.trim());
+  return exit !== 'any' && !isBackground(step) && !ALWAYS_SUCCEEDS.test(step.text.trim());
 }

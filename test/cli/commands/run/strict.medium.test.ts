@@ -162,6 +162,7 @@ test("a group's waiver does not cover an alias of its step", async () => {
 test.each([
   ['run: sleep 30', 'unknown'],
   ['run: false || true', 'unknown'],
+  ['run: false &', 'unknown'],
   ['run: false || echo failed', 'unknown'],
   ['run: hostname, exit: any', 'unknown'],
   ['run: hostname, exit: any, expect: m1', 'pass'],
@@ -192,9 +193,12 @@ describe('on an ensemble', () => {
     (await play('s.yaml', { folder })).expectFailed('check/no-checks');
   });
 
-  test('an old log line does not count after a background job has killed the daemon', async () => {
+  test.each([
+    ['m1', 'pkill -9 java'],
+    ['c1', 'ssh m1 pkill -9 java'],
+  ])('an old log line does not count after a job on %s has run `%s`', async (host, command) => {
     const timeline = [
-      { host: 'm1', run: '(sleep 2; pkill -9 java) >/dev/null 2>&1 &' },
+      { host, run: `(sleep 2; ${command}) >/dev/null 2>&1 &` },
       { wait: '5s' },
       { expect: logs('m1', 'FOLLOWING') },
     ];
@@ -209,6 +213,14 @@ describe('on an ensemble', () => {
     const sometimes = logs('m1', 'FOLLOWING');
     const { passed } = await play({ cluster: 'quorate/zookeeper', timeline, sometimes });
     expect(passed ? 'pass' : 'fail').toBe(verdict);
+  });
+
+  test('a property that only tunes ZooKeeper raises no doubt', async () => {
+    const conf = {
+      'zoo.cfg': { 'metricsProvider.exportJvmInfo': true, 'nio.numWorkerThreads': 4 },
+    };
+    const cluster = { extends: 'quorate/zookeeper', conf };
+    (await play({ cluster, timeline: [{ expect: { cluster: 'led' } }] })).expectPassed();
   });
 
   test('a property that ZooKeeper does not have leaves the run unknown', async () => {
