@@ -4,6 +4,7 @@ import ctypes, itertools, json, mmap, os, shutil, subprocess, sys, tempfile, tim
 
 libc = ctypes.CDLL(None, use_errno=True)
 WAIT_AND_WRITE = 7
+FALLOCATE_MODES = {"fallocate": 0, "fallocate KEEP_SIZE": 1}
 WRITE_FLAGS = {"write": 0, "write O_SYNC": os.O_SYNC, "write O_DSYNC": os.O_DSYNC}
 
 
@@ -15,6 +16,16 @@ def on_file(path, flags, work):
 
 def write(descriptor, offset, data):
     os.pwrite(descriptor, data, os.fstat(descriptor).st_size if offset == "end" else offset)
+
+
+def fallocate(descriptor, size, mode=0):
+    assert libc.fallocate(descriptor, mode, ctypes.c_long(0), ctypes.c_long(size)) == 0
+
+
+def fill(descriptor, number, length, preallocated_size=0):
+    if preallocated_size > 0:
+        fallocate(descriptor, preallocated_size)
+    write(descriptor, 0, bytes([number]) * length)
 
 
 def msync(descriptor):
@@ -34,9 +45,9 @@ def perform(number, pause_ms, name, *arguments):
         data = bytes([number]) * arguments[2]
         on_file(path, create | WRITE_FLAGS[name], lambda file: write(file, arguments[1], data))
     elif name == "write O_TRUNC":
-        on_file(path, create | os.O_TRUNC, lambda file: write(file, 0, bytes([number]) * arguments[1]))
-    elif name == "fallocate":
-        on_file(path, os.O_RDWR, lambda file: os.posix_fallocate(file, 0, arguments[1]))
+        on_file(path, create | os.O_TRUNC, lambda file: fill(file, number, *arguments[1:]))
+    elif name in FALLOCATE_MODES:
+        on_file(path, create, lambda file: fallocate(file, arguments[1], FALLOCATE_MODES[name]))
     elif name in ("fsync", "fdatasync"):
         on_file(path, os.O_RDONLY, getattr(os, name))
     elif name == "msync":

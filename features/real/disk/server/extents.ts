@@ -34,6 +34,18 @@ export class Extents {
     });
   }
 
+  remove({ start, end }: Extent): void {
+    const touching = this.touching({ start, end });
+    if (start >= end || touching.length === 0) return;
+
+    const rest = [
+      { start: touching[0]!.start, end: start },
+      { start: end, end: touching.at(-1)!.end },
+    ].filter((extent) => extent.start < extent.end);
+    this.extents.splice(this.firstReaching(start), touching.length, ...rest);
+    this.totalBytes -= bytesIn(touching) - bytesIn(rest);
+  }
+
   /** Removes everything from `size` on. */
   clip(size: number): void {
     if ((this.extents.at(-1)?.end ?? 0) <= size) return;
@@ -58,12 +70,6 @@ export class Extents {
     return starts
       .map((start, index) => ({ start, end: present[index]?.start ?? range.end }))
       .filter(({ start, end }) => start < end);
-  }
-
-  without(other: Extents): Extents {
-    const rest = new Extents();
-    for (const range of this.extents.flatMap((extent) => other.gaps(extent))) rest.add(range);
-    return rest;
   }
 
   missingBytes(range: Extent): number {

@@ -7,6 +7,7 @@ import { dueTimeUs } from '../../../../core/simulator/host/disk/write-back.ts';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import type { CutOutcome, ServerSettings } from '../protocol.ts';
 import type { BlobStore } from './blob-store.ts';
+import { WHOLE_FILE } from './block-map.ts';
 import { CallError } from './call-error.ts';
 import { type Extent, wholePages } from './extents.ts';
 import type { Inode } from './inode.ts';
@@ -94,6 +95,7 @@ export class HostDisk {
   }
 
   resize(inode: Inode, size: number): void {
+    if (size <= inode.size) inode.file!.blocks.truncate(size);
     if (size !== inode.size) this.change(inode, { kind: 'size', size });
     inode.isBeingReplaced ||= size === 0;
   }
@@ -106,6 +108,7 @@ export class HostDisk {
   allocate(inode: Inode, range: Extent): void {
     if (!this.hasRoomFor(inode, range)) throw new CallError('ENOSPC');
     this.charging(inode, () => inode.file!.content.allocated.add(range));
+    inode.file!.blocks.preallocate(range);
     inode.markLayoutChanged(this.journal.stamp());
   }
 
@@ -129,10 +132,8 @@ export class HostDisk {
 
   /** Call when a rename has got past the device. */
   rename(from: Place, to: Place): void {
-    const inode = this.names.lookUp(from);
-    const replaces = to.directory.entries!.has(to.name);
+    if (to.directory.entries!.has(to.name)) this.journal.startFlush(this.names.lookUp(from));
     this.names.rename(from, to);
-    if (replaces) this.journal.startFlush(inode);
   }
 
   close(inode: Inode): void {
@@ -155,6 +156,7 @@ export class HostDisk {
     const { file } = inode;
     const writeCount = file?.writeCount ?? 0;
     const calledUs = this.journal.stamp();
+    if (file?.blocks.isChangedByWriteBack(range ?? WHOLE_FILE)) inode.markLayoutChanged(calledUs);
 
     return (hasFailed) => {
       if (hasFailed) return file && this.failSync(file, file.dirtyCountAt(writeCount), range);

@@ -83,11 +83,17 @@ export class Journal {
   /**
    * ext4's `auto_da_alloc` starts to write a file that replaces another, by a rename or by a truncation to zero. It does
    * not wait for the result, so the data is safe only with a commit that comes after the write has ended.
+   *
+   * It does so only for a file with delayed blocks, which a preallocated or recycled one need not have.
    */
   startFlush(inode: Inode): void {
     const { file } = inode;
-    if (file?.dirtyCount)
-      this.flushes.push({ inode, writeCount: file.writeCount, atUs: this.stamp() });
+    if (!file?.blocks.hasDelayedBlocks) return;
+
+    const atUs = this.stamp();
+    file.startWriteBack(atUs);
+    inode.markLayoutChanged(atUs);
+    this.flushes.push({ inode, writeCount: file.writeCount, atUs });
   }
 
   /** Completes an fsync that was called at `calledUs`. `isDataOnly` is set for an fdatasync. */

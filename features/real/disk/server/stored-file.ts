@@ -3,6 +3,7 @@
 import type { FileWrite } from '../../../../core/simulator/host/disk/content.ts';
 import { VolatileFile } from '../../../../core/simulator/host/disk/volatile-file.ts';
 import type { TearOutcome } from '../../../../core/simulator/host/records/torn-writes.ts';
+import { BlockMap, WHOLE_FILE } from './block-map.ts';
 import { type Extent, Extents, PAGE_BYTES, wholePages } from './extents.ts';
 import type { Snapshot, StoredContent } from './stored-content.ts';
 import {
@@ -22,6 +23,7 @@ interface WriteRecord extends Omit<UnsyncedWrite, 'write'> {
   readonly range: Extent;
   readonly isAppend: boolean;
   readonly syncedPages: Extent[];
+  flushedUs?: number;
 }
 
 export interface FileCut {
@@ -42,8 +44,7 @@ export class StoredFile extends VolatileFile<Snapshot> {
   private readonly records: WriteRecord[] = [];
   private bytesInWrites = 0;
   private lastSyncedResizeUs = 0;
-  /** A write to any other page changes the file's map of blocks, even if `fallocate` has reserved the space. */
-  private pagesWithData = new Extents();
+  private readonly blockMap = new BlockMap();
   /** Set if the last write has ended with the rest of a page. */
   private filledPageEnd: number | undefined;
 
@@ -66,6 +67,11 @@ export class StoredFile extends VolatileFile<Snapshot> {
     return this.lastSyncedResizeUs;
   }
 
+  get blocks(): BlockMap {
+    this.forgetSyncedWrites();
+    return this.blockMap;
+  }
+
   get hasFailedSync(): boolean {
     return this.hasLost;
   }
@@ -77,7 +83,7 @@ export class StoredFile extends VolatileFile<Snapshot> {
     this.wasWrittenBackEarly ||= this.dirtyCount <= dirtyCount;
 
     const range = rangeOf(write);
-    const newPages = this.mapPages(write);
+    const newPages = write.kind === 'data' ? this.blockMap.write(range) : [];
     const changesLayout = this.size !== size || newPages.length > 0;
     const isAppend = range.start >= size;
     this.records.push({ range, isAppend, atUs, newPages, changesLayout, syncedPages: [] });
@@ -103,6 +109,12 @@ export class StoredFile extends VolatileFile<Snapshot> {
     return changesLayout;
   }
 
+  /** Allocates the blocks of all unsynced writes, without waiting for their data. */
+  startWriteBack(atUs: number): void {
+    this.blockMap.writeBack(WHOLE_FILE);
+    for (const record of this.unsyncedRecords) record.flushedUs ??= atUs;
+  }
+
   /** Writes the older half back if the file has too much unsynced data. */
   limitUnsyncedData(): void {
     if (this.bytesInWrites <= MAX_UNSYNCED_BYTES) return;
@@ -126,6 +138,7 @@ export class StoredFile extends VolatileFile<Snapshot> {
   syncPages(count: number, pages: Extent): void {
     if (this.liesWithin(count, pages)) return this.sync(count);
 
+    this.blockMap.writeBack(pages);
     // This limits the length of the list, which each such call has to scan.
     this.separateDurable();
     for (const { range, syncedPages } of this.unsyncedRecords.slice(0, count))
@@ -190,36 +203,33 @@ export class StoredFile extends VolatileFile<Snapshot> {
   private measureLoss(losePower: () => TearOutcome | undefined): FileCut {
     const { content } = this;
     content.reverted = { bytes: 0, pages: new Extents() };
+    const newPages = new Extents();
+    for (const pages of this.unsyncedRecords.flatMap((record) => record.newPages))
+      newPages.add(pages);
     const tear = losePower();
 
     const { bytes, pages } = content.reverted;
-    this.remapPages(pages);
+    this.remapPages(pages, newPages);
     this.wasWrittenBackEarly = false;
     return { lostBytes: bytes, lostPages: pages.all, tear };
   }
 
   /** A page that has lost writes still has its block, unless they were its first. */
-  private remapPages(reverted: Extents): void {
-    this.pagesWithData = this.pagesWithData.without(reverted);
+  private remapPages(reverted: Extents, newPages: Extents): void {
+    this.forgetSyncedWrites();
+    for (const pages of reverted.all.flatMap((extent) => newPages.within(extent)))
+      this.blockMap.restore(pages, false);
+    this.blockMap.restore(
+      { ...WHOLE_FILE, start: wholePages({ start: 0, end: this.size }).end },
+      false,
+    );
+
     for (const { start, end } of reverted.within({ start: 0, end: this.size })) {
       for (let page = start; page < end; page += PAGE_BYTES) {
         const hasData = this.read(page, PAGE_BYTES).some((byte) => byte !== 0);
-        if (hasData) this.pagesWithData.add({ start: page, end: page + PAGE_BYTES });
+        if (hasData) this.blockMap.restore({ start: page, end: page + PAGE_BYTES }, true);
       }
     }
-  }
-
-  /** Returns the pages that get their first data. */
-  private mapPages(write: FileWrite): Extent[] {
-    if (write.kind === 'size') {
-      this.pagesWithData.clip(wholePages({ start: 0, end: write.size }).end);
-      return [];
-    }
-
-    const pages = wholePages(rangeOf(write));
-    const newPages = this.pagesWithData.gaps(pages);
-    if (newPages.length > 0) this.pagesWithData.add(pages);
-    return newPages;
   }
 
   private joinParts(): void {
@@ -238,7 +248,8 @@ export class StoredFile extends VolatileFile<Snapshot> {
 
   private forgetSyncedWrites(): void {
     const syncedCount = this.records.length - this.dirtyCount;
-    for (const { range, atUs } of this.records.splice(0, syncedCount)) {
+    for (const { range, atUs, newPages } of this.records.splice(0, syncedCount)) {
+      for (const pages of newPages) this.blockMap.writeBack(pages);
       this.bytesInWrites -= lengthOf(range);
       if (lengthOf(range) === 0) this.lastSyncedResizeUs = atUs;
     }

@@ -8,6 +8,7 @@
  * - A page that was overwritten may survive, whenever that was. One that needed a new block needs the commit too.
  * - ext4 writes appended data in order, so a prefix of it survives. Under POSIX, any of its pages may.
  * - The size is one that the file has had up to the commit. If the data ends before it, the rest reads as zeros.
+ *   ext4 logs the size when a write-back starts, so a commit that overtakes the write-back leaves such zeros.
  *
  *     write a record to page 5, write its header to page 0, power loss  ->  none, either or both
  */
@@ -29,6 +30,8 @@ export interface UnsyncedWrite {
   readonly changesLayout: boolean;
   /** The pages that a write with `O_SYNC` has made durable since. That syncs no others. */
   readonly syncedPages: readonly Extent[];
+  /** When `auto_da_alloc` began to write it back. */
+  readonly flushedUs?: number;
 }
 
 export interface Survival {
@@ -48,6 +51,8 @@ type Resize = Extract<FileWrite, { kind: 'size' }>;
 interface Piece extends Data {
   readonly isSynced: boolean;
   readonly mayGrowFile: boolean;
+  /** Whether ext4 has committed a size that covers it, even if its data is lost. */
+  readonly isSizeCommitted: boolean;
 }
 
 /** Returns the writes that lead from the content on disk to the one after the power failure. */
@@ -97,7 +102,7 @@ function candidatesOf(
     if (write.kind === 'size' && isCommitted) return write;
     // A truncation clears the rest of its last page, which may reach the disk without the new size.
     const data = write.kind === 'data' ? write : zerosAfter(write.size, sizeBefore);
-    const pieces = piecesOf(data, { ...unsyncedWrite, isCommitted });
+    const pieces = piecesOf(data, unsyncedWrite, committedUs);
     if (isCommitted) return pieces;
 
     for (const piece of pieces) if (liesIn(piece, newPages)) pagesWithoutBlock.add(pageOf(piece));
@@ -120,9 +125,12 @@ function possibleSizes(
   fileSystem: FileSystemRules,
 ): number[] {
   const growing = pieces.filter(({ mayGrowFile }) => mayGrowFile);
-  const synced = (fileSystem === 'ext4' ? growing : pieces).filter(({ isSynced }) => isSynced);
+  const covered =
+    fileSystem === 'ext4'
+      ? growing.filter(({ isSynced, isSizeCommitted }) => isSynced || isSizeCommitted)
+      : pieces.filter(({ isSynced }) => isSynced);
 
-  const sizes = [synced.reduce((size, piece) => Math.max(size, endOf(piece)), initialSize)];
+  const sizes = [covered.reduce((size, piece) => Math.max(size, endOf(piece)), initialSize)];
   for (const piece of growing) if (endOf(piece) > sizes.at(-1)!) sizes.push(endOf(piece));
   return sizes;
 }
@@ -192,8 +200,12 @@ function pickSize(sizes: readonly number[], dataEnd: number, choice: Survival['c
 
 function piecesOf(
   { offset, bytes }: Data,
-  { syncedPages, changesLayout, isCommitted }: UnsyncedWrite & { isCommitted: boolean },
+  { syncedPages, changesLayout, atUs, flushedUs }: UnsyncedWrite,
+  committedUs: number,
 ): Piece[] {
+  const mayGrowFile = changesLayout && atUs <= committedUs;
+  const isSizeCommitted = flushedUs !== undefined && flushedUs <= committedUs;
+
   const pieces: Piece[] = [];
   for (let start = 0; start < bytes.length;) {
     const end = start + PAGE_BYTES - ((offset + start) % PAGE_BYTES);
@@ -203,7 +215,7 @@ function piecesOf(
       bytes: bytes.subarray(start, end),
     } as const;
     const isSynced = liesIn(data, syncedPages);
-    pieces.push({ ...data, isSynced, mayGrowFile: changesLayout && isCommitted });
+    pieces.push({ ...data, isSynced, mayGrowFile, isSizeCommitted });
     start = end;
   }
   return pieces;

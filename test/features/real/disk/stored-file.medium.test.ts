@@ -110,7 +110,11 @@ test('a file with more than 256 MiB of unsynced data writes the older half back'
 
 test('extents agree with a set of bytes', async () => {
   const small = fc.integer({ min: 0, max: 40 });
-  const step = fc.record({ start: small, end: small, clips: fc.boolean() });
+  const step = fc.record({
+    start: small,
+    end: small,
+    kind: fc.constantFrom('add', 'add', 'clip', 'remove'),
+  });
 
   const property = fc.property(fc.array(step), step, (steps, range) => {
     const extents = new Extents();
@@ -118,12 +122,13 @@ test('extents agree with a set of bytes', async () => {
     const bytesOf = ({ start, end }: { start: number; end: number }) =>
       Array.from({ length: Math.max(0, end - start) }, (_, at) => start + at);
 
-    for (const { clips, ...added } of steps) {
-      if (clips) extents.clip(added.end);
-      else extents.add(added);
-      bytes = new Set(
-        clips ? [...bytes].filter((at) => at < added.end) : [...bytes, ...bytesOf(added)],
-      );
+    for (const { kind, ...extent } of steps) {
+      if (kind === 'clip') extents.clip(extent.end);
+      else extents[kind](extent);
+
+      if (kind === 'clip') bytes = new Set([...bytes].filter((at) => at < extent.end));
+      if (kind === 'add') bytes = bytes.union(new Set(bytesOf(extent)));
+      if (kind === 'remove') bytes = bytes.difference(new Set(bytesOf(extent)));
     }
 
     expect(extents.totalBytes).toBe(bytes.size);

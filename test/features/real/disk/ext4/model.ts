@@ -42,6 +42,11 @@ export class ModelDisk {
 
   stateAfterCut(tears = false): DiskState {
     this.disk.cut(tears);
+    return this.state();
+  }
+
+  /** What reads see. */
+  state(): DiskState {
     const entries = [...this.disk.names.paths()]
       .flatMap(([{ entries }, path]) =>
         [...(entries?.keys() ?? [])].map((name) => (path ? `${path}/${name}` : name)),
@@ -65,15 +70,15 @@ export class ModelDisk {
       case 'write O_TRUNC':
         return this.onFile(call[1], (inode, isNew) => {
           if (!isNew) this.truncate(inode, 0);
+          if (call[3]) this.fallocate(inode, call[3]);
           this.write(inode, 0, call[2]);
         });
       case 'truncate':
         return this.onFile(call[1], (inode) => this.truncate(inode, call[2]));
       case 'fallocate':
-        return this.onFile(call[1], (inode) => {
-          disk.allocate(inode, { start: 0, end: call[2] });
-          if (call[2] > inode.size) disk.resize(inode, call[2]);
-        });
+        return this.onFile(call[1], (inode) => this.fallocate(inode, call[2]));
+      case 'fallocate KEEP_SIZE':
+        return this.onFile(call[1], (inode) => disk.allocate(inode, { start: 0, end: call[2] }));
       case 'rename':
         return disk.rename(this.placeOf(call[1]), this.placeOf(call[2]));
       case 'link':
@@ -109,6 +114,11 @@ export class ModelDisk {
 
   private write(inode: Inode, offset: number, length: number): void {
     this.disk.write(inode, offset, new Uint8Array(length).fill(this.callCount));
+  }
+
+  private fallocate(inode: Inode, size: number): void {
+    this.disk.allocate(inode, { start: 0, end: size });
+    if (size > inode.size) this.disk.resize(inode, size);
   }
 
   private truncate(inode: Inode, size: number): void {

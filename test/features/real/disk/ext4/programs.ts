@@ -10,7 +10,8 @@ export type Call =
       offset: number | 'end',
       length: number,
     ]
-  | readonly ['write O_TRUNC' | 'truncate' | 'fallocate', path: string, size: number]
+  | readonly ['write O_TRUNC', path: string, length: number, preallocatedSize?: number]
+  | readonly ['truncate' | 'fallocate' | 'fallocate KEEP_SIZE', path: string, size: number]
   | readonly ['rename' | 'link', path: string, newPath: string]
   | readonly [
       'unlink' | 'mkdir' | 'fsync' | 'fdatasync' | 'msync' | 'sync_file_range',
@@ -23,11 +24,15 @@ export type DiskState = Record<string, string>;
 
 export interface Recording {
   readonly seed: number;
-  readonly state: DiskState;
+  /** The distinct results of several runs. */
+  readonly states: readonly DiskState[];
 }
 
 export const PAUSE_MS = 60;
 const PATHS = ['a', 'b', 'c', 'd/a', 'e/a'];
+const LENGTHS = [50, 700, 5_000];
+const RESERVED_SIZES = [4_096, 12_000, 20_000];
+const FALLOCATES = ['fallocate', 'fallocate', 'fallocate KEEP_SIZE'] as const;
 const SET_UP: readonly Call[] = [
   ['write', 'a', 0, 9_000],
   ['write', 'b', 0, 100],
@@ -44,8 +49,16 @@ export function drawProgram(seed: number): Call[] {
     ]),
     directories: ['.', 'd'],
   };
-  const calls = Array.from({ length: random.int(3, 10) }, () => drawCall(tree, random));
-  return [...SET_UP, ...calls];
+  const drawCalls = (count: number) => Array.from({ length: count }, () => drawCall(tree, random));
+  if (seed % 2 === 1) return [...SET_UP, ...drawCalls(random.int(3, 10))];
+
+  // Independent calls rarely add up to a replacement, so every other program is built around one.
+  return [
+    ...SET_UP,
+    ...drawCalls(random.int(0, 2)),
+    ...drawReplacement(tree, random),
+    ...drawCalls(random.int(0, 2)),
+  ];
 }
 
 interface Tree {
@@ -54,12 +67,45 @@ interface Tree {
   readonly directories: string[];
 }
 
+/** Replaces a file with one that is new, preallocated or recycled. A commit may follow. */
+function drawReplacement(tree: Tree, random: RandomStream): Call[] {
+  const { files } = tree;
+  const target = random.pick([...files.keys()]);
+  const others = [...files.keys()].filter((path) => files.get(path) !== files.get(target));
+  const source = random.pick(['tmp', random.pick(['tmp', ...others])]);
+  const [length, reserved] = [random.pick(LENGTHS), random.pick(RESERVED_SIZES)];
+  const write: Call = ['write', source, random.pick([0, 0, 'end'] as const), length];
+  const reserve: Call = [random.pick(FALLOCATES), source, reserved];
+  const sync: Call = [random.pick(['fsync', 'fdatasync'] as const), source];
+  const rename: Call = ['rename', source, target];
+
+  const replacement = random.pick<Call[]>([
+    [write, rename],
+    [reserve, write, rename],
+    [reserve, sync, write, rename],
+    [write, reserve, rename],
+    [write, sync, write, rename],
+    [write, ['fsync', '.'], write, rename],
+    [['write O_TRUNC', source, length], write, rename],
+    [['write O_TRUNC', target, length, reserved]],
+  ]);
+  for (const call of replacement) follow(tree, call);
+
+  const commit = random.pick<Call[]>([
+    [['pause'], ['fsync', '.']],
+    [['pause'], ['fsync', '.']],
+    [['fsync', '.']],
+    [['pause']],
+  ]);
+  return [...replacement, ...commit];
+}
+
 /** Every call succeeds and has an effect, since `tree` follows the names. */
 function drawCall(tree: Tree, random: RandomStream): Call {
   const { files, directories } = tree;
   const possiblePaths = PATHS.filter((path) => path !== 'e/a' || directories.includes('e'));
   const [path, old] = [random.pick(possiblePaths), random.pick([...files.keys()])];
-  const length = random.pick([50, 700, 5_000]);
+  const length = random.pick(LENGTHS);
   const offset = random.pick(['end', 'end', 0, 4_096, 8_000] as const);
   const size = random.pick([0, 30, 4_096, 12_000]);
   const syncedWrite = random.pick(['write O_SYNC', 'write O_DSYNC'] as const);
@@ -71,7 +117,7 @@ function drawCall(tree: Tree, random: RandomStream): Call {
     [syncedWrite, old, offset, length],
     ['write O_TRUNC', path, length],
     ['truncate', old, size],
-    ['fallocate', old, 12_000],
+    [random.pick(FALLOCATES), random.pick([path, old]), random.pick(RESERVED_SIZES)],
     ['fsync', old],
     ['fdatasync', old],
     ['fsync', random.pick(directories)],
@@ -86,9 +132,15 @@ function drawCall(tree: Tree, random: RandomStream): Call {
   if (!directories.includes('e')) choices.push(['mkdir', 'e']);
 
   const call = random.pick(choices);
-  if (call[0] === 'mkdir') directories.push('e');
-  if (call[0] === 'rename' || call[0] === 'link') files.set(path, files.get(old)!);
-  if (call[0] === 'rename' || call[0] === 'unlink') files.delete(old);
-  if (call[0].startsWith('write') && !files.has(call[1]!)) files.set(call[1]!, {});
+  follow(tree, call);
   return call;
+}
+
+function follow({ files, directories }: Tree, call: Call): void {
+  if (call[0] === 'mkdir') directories.push(call[1]);
+  if (call[0] === 'rename' || call[0] === 'link') files.set(call[2], files.get(call[1])!);
+  if (call[0] === 'rename' || call[0] === 'unlink') files.delete(call[1]);
+
+  const mayCreate = call[0].startsWith('write') || call[0].startsWith('fallocate');
+  if (mayCreate && !files.has(call[1]!)) files.set(call[1]!, {});
 }

@@ -17,40 +17,79 @@ const recordings: Recording[] = readFileSync(new URL('recorded.jsonl', import.me
   .split('\n')
   .map((line) => JSON.parse(line));
 
-const afterPlainCut = (program: readonly Call[]) => new ModelDisk().run(...program).stateAfterCut();
+const modelAfter = (seed: number, diskSeed = 1) =>
+  new ModelDisk({}, diskSeed).run(...drawProgram(seed));
 
-function canProduce({ seed, state }: Recording): boolean {
-  const program = drawProgram(seed);
-  if (isDeepStrictEqual(afterPlainCut(program), state)) return true;
+function canProduce(seed: number, state: DiskState): boolean {
+  if (isDeepStrictEqual(modelAfter(seed).stateAfterCut(), state)) return true;
 
-  for (let diskSeed = 1; diskSeed <= MAX_DRAWS; diskSeed++) {
-    const torn = new ModelDisk({}, diskSeed).run(...program).stateAfterCut(true);
-    if (isDeepStrictEqual(torn, state)) return true;
-  }
+  for (let diskSeed = 1; diskSeed <= MAX_DRAWS; diskSeed++)
+    if (isDeepStrictEqual(modelAfter(seed, diskSeed).stateAfterCut(true), state)) return true;
   return false;
 }
 
-function show({ seed, state }: Recording): string {
-  const program = drawProgram(seed);
-  const calls = program
+/** Whether a plain power failure leaves a name, a removal, a size or a byte that ext4 has lost in every run. */
+function keepsMoreThanExt4({ seed, states }: Recording): boolean {
+  const model = modelAfter(seed);
+  const [before, after] = [model.state(), model.stateAfterCut()];
+  const paths = new Set([before, ...states].flatMap(Object.keys));
+
+  return paths.values().some((path) => {
+    const [written, kept] = [bytesOf(before[path]), bytesOf(after[path])];
+    const recorded = states.map((state) => bytesOf(state[path]));
+    const isOnlyKeptByModel = (read: (bytes: number[] | undefined) => unknown) =>
+      read(kept) === read(written) && recorded.every((bytes) => read(bytes) !== read(written));
+
+    return (
+      isOnlyKeptByModel((bytes) => bytes === undefined) ||
+      isOnlyKeptByModel((bytes) => bytes?.length) ||
+      written?.some((_, offset) => isOnlyKeptByModel((bytes) => bytes?.[offset]))
+    );
+  });
+}
+
+/** A directory has none. */
+function bytesOf(runs: string | undefined): number[] | undefined {
+  if (runs === undefined) return undefined;
+  return [...runs.matchAll(/(\d+)×(\d+)/g)].flatMap(([, byte, count]) =>
+    Array(Number(count)).fill(Number(byte)),
+  );
+}
+
+/** Whether a plain power failure differs from every run on ext4, in the part that `view` selects. */
+function differs({ seed, states }: Recording, view: (state: DiskState) => unknown): boolean {
+  const expected = view(modelAfter(seed).stateAfterCut());
+  return !states.some((state) => isDeepStrictEqual(view(state), expected));
+}
+
+function show({ seed, states }: Recording): string {
+  const calls = drawProgram(seed)
     .map((call, index) => `${index + 1}:${call.join(' ')}`)
     .slice(4)
     .join('; ');
-  return `seed ${seed}: ${calls}\n  ext4:  ${JSON.stringify(state)}\n  model: ${JSON.stringify(afterPlainCut(program))}`;
+  return [
+    `seed ${seed}: ${calls}`,
+    ...states.map((state) => `  ext4:  ${JSON.stringify(state)}`),
+    `  model: ${JSON.stringify(modelAfter(seed).stateAfterCut())}`,
+  ].join('\n');
 }
 
 test('the model can produce each state that ext4 has left', () => {
+  const unexplained = recordings.filter(
+    ({ seed, states }) => !states.every((state) => canProduce(seed, state)),
+  );
   expect(recordings.length).toBeGreaterThanOrEqual(500);
-  expect(recordings.filter((recording) => !canProduce(recording)).map(show)).toEqual([]);
+  expect(unexplained.map(show)).toEqual([]);
 });
 
-// An fsync of a file also commits the journal if a clock tick has changed its time, or if its blocks are only then
-// allocated. Neither is certain, and whether it has happened differs between recordings.
-test('a plain power failure leaves the same names as ext4 in all but a few programs', () => {
-  const namesIn = (state: DiskState) => Object.keys(state).sort().join();
-  const differing = recordings.filter(
-    ({ seed, state }) => namesIn(afterPlainCut(drawProgram(seed))) !== namesIn(state),
-  );
+test('a plain power failure loses all that ext4 has lost in every run', () => {
+  expect(recordings.filter(keepsMoreThanExt4).map(show)).toEqual([]);
+});
+
+// An fsync of a file also commits the journal if a clock tick has changed its time, which is not certain.
+test('it leaves the same names as ext4 in all but a few programs', () => {
+  const namesIn = (state: DiskState) => Object.keys(state).sort();
+  const differing = recordings.filter((recording) => differs(recording, namesIn));
   expect(differing.length, differing.map(show).join('\n')).toBeLessThanOrEqual(MAX_LUCKY);
 });
 
@@ -61,10 +100,9 @@ test('it leaves the same data too, unless a call has started a write-back early'
       .map(([path, runs]) => `${path}: ${runs.replace(/(^| )0×\d+$/, '')}`)
       .sort();
 
-  const differing = recordings.filter(({ seed, state }) => {
-    const program = drawProgram(seed);
-    if (program.some(startsWriteBack)) return false;
-    return !isDeepStrictEqual(withoutZeros(afterPlainCut(program)), withoutZeros(state));
-  });
+  const differing = recordings.filter(
+    (recording) =>
+      !drawProgram(recording.seed).some(startsWriteBack) && differs(recording, withoutZeros),
+  );
   expect(differing.length, differing.map(show).join('\n')).toBeLessThanOrEqual(MAX_LUCKY);
 });

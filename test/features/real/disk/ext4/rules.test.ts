@@ -98,7 +98,7 @@ describe('names', () => {
         ['write O_TRUNC', 'f', 9],
         ['fsync', '.'],
       ],
-      { f: '' },
+      { f: '0×9' },
       OLD,
     ],
   ])('after %s', (_, calls, onExt4, onPosix = onExt4) => {
@@ -166,6 +166,22 @@ describe('names', () => {
   });
 });
 
+test.each<[string, Call[], boolean]>([
+  ['a delayed block', [['write', 'f', 'end', 5_000]], true],
+  [
+    'a preallocated block',
+    [
+      ['fallocate', 'f', 5_000],
+      ['write', 'f', 4_096, 9],
+    ],
+    true,
+  ],
+  ['an old block', [['write', 'f', 'end', 9]], false],
+])('an fdatasync of %s that was written before the last commit', (_, calls, commits) => {
+  const model = withFile().run(...calls, ['fsync', '.'], ['mkdir', 'd'], ['fdatasync', 'f']);
+  expect('d' in model.stateAfterCut()).toBe(commits);
+});
+
 describe('`auto_da_alloc`', () => {
   test.each<[string, Call[]]>([
     ['rename', REPLACE],
@@ -174,7 +190,36 @@ describe('`auto_da_alloc`', () => {
     const replaced = () => withFile().run(...calls);
     expect(replaced().wait(5_100).stateAfterCut()).toEqual({ f: '3×9' });
     expect(replaced().run(['pause'], ['fsync', '.']).stateAfterCut()).toEqual({ f: '3×9' });
-    expect(replaced().run(['fsync', '.']).stateAfterCut()).toEqual({ f: '' });
+    expect(replaced().run(['fsync', '.']).stateAfterCut()).toEqual({ f: '0×9' });
+  });
+
+  const PREALLOCATE: Call = ['fallocate', 'tmp', 9];
+  const RECYCLE: Call[] = [REPLACE[0]!, ['fsync', 'tmp']];
+
+  test.each<[string, Call[], string]>([
+    ['preallocated', [PREALLOCATE, ...REPLACE], '0×9'],
+    ['preallocated without a size', [['fallocate KEEP_SIZE', 'tmp', 9], ...REPLACE], ''],
+    ['allocated after the write', [REPLACE[0]!, PREALLOCATE, REPLACE[1]!], ''],
+    ['truncated and preallocated', [['write O_TRUNC', 'f', 9, 9]], '0×9'],
+    ['recycled', [...RECYCLE, ...REPLACE], '3×9'],
+    ['extended within its block', [...RECYCLE, ['write', 'tmp', 'end', 9], REPLACE[1]!], '3×9'],
+  ])('does not save a file that was %s, since it has no delayed blocks', (_, calls, f) => {
+    const model = withFile().run(...calls, ['pause'], ['fsync', '.']);
+    expect(model.stateAfterCut()).toEqual({ f });
+  });
+
+  test.each<[string, Call[], string]>([
+    ['has outgrown its space', [PREALLOCATE, ['write', 'tmp', 0, 5_000]], '4×5000'],
+    ['has given it back', [PREALLOCATE, ['truncate', 'tmp', 0], REPLACE[0]!], '5×9'],
+  ])('saves all of a preallocated file that %s', (_, calls, f) => {
+    const model = withFile().run(...calls, REPLACE[1]!, ['pause'], ['fsync', '.']);
+    expect(model.stateAfterCut()).toEqual({ f });
+  });
+
+  test('does not save a file of zeros whose overwrite an earlier power failure has lost', () => {
+    const model = withFile().run(['write', 'tmp', 9, 1], ['fsync', 'tmp'], ['truncate', 'tmp', 9]);
+    model.run(['fsync', 'tmp'], REPLACE[0]!).stateAfterCut();
+    expect(model.run(...REPLACE, ['pause'], ['fsync', '.']).stateAfterCut()).toEqual({ f: '0×9' });
   });
 
   test('does not save a file that replaces none', () => {
