@@ -15,7 +15,7 @@ const RUNS_PER_PROGRAM = 3;
 
 const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
-const [count = '500', firstSeed = '1'] = process.argv.slice(2);
+const [count = '600', firstSeed = '1'] = process.argv.slice(2);
 const seeds = Array.from({ length: Number(count) }, (_, index) => Number(firstSeed) + index);
 
 const programs = seeds.flatMap((seed) => Array(RUNS_PER_PROGRAM).fill(drawProgram(seed)));
