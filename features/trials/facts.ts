@@ -102,10 +102,11 @@ export function outputLines(command: CommandResult | undefined): string[] {
 
 /** Describes a fault step. For an operator's command, pass the command's kind as `kind`. */
 export function faultFacts(step: Plain, kind = String(step.fault)): FaultFacts {
+  const [process] = [step.process].flat();
   return {
     kind,
     variant: step.is as string | undefined,
-    role: typeof step.process === 'string' ? step.process.split(' ').at(-1) : undefined,
+    role: typeof process === 'string' ? process.split(' ').at(-1) : undefined,
     isTemporary: step.for !== undefined,
   };
 }

@@ -44,13 +44,7 @@ function moveMeta({ name, roles }: HostPlan, cluster: ClusterPlan): readonly unk
 
   return [
     { fault: 'stop', process: `each ${SERVER}`, host: others },
-    {
-      expect: [
-        { process: SERVER, host: others, is: 'gone' },
-        { event: 'hbase/region-opened', table: 'hbase:meta', host: name },
-      ],
-      within: '5m',
-    },
+    { expect: { event: 'hbase/region-opened', table: 'hbase:meta', host: name }, within: '5m' },
     {
       host: others,
       'at once': true,

@@ -282,7 +282,9 @@ export interface FaultWorld extends CheckWorld {
    * `CONT`.
    */
   signal(process: ProcessView, signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'INT' | 'HUP'): void;
-  /** Sends SIGTERM to a daemon, and restarts it once it has exited. */
+  /** Sends SIGTERM, and SIGKILL after the timeout, which is 90 s by default. The step waits for the exit. */
+  stop(process: ProcessView, timeoutUs?: number): void;
+  /** Stops a daemon as `stop` does, and then starts it again. */
   restart(process: ProcessView): void;
   /**
    * Switches a host's power on or off. With `tears`, the power fails partway through each file's last unsynced

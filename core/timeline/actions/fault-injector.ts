@@ -24,7 +24,9 @@ export type SendControl = (host: string, control: HostCommand) => void;
 export class FaultInjector extends StepView implements FaultWorld {
   /** The affected hosts, in order. A trigger is installed on the first. */
   readonly touched = new Set<string>();
-  /** The daemons to start again when they have ended. */
+  /** The processes whose exit the step waits for. */
+  readonly stopping: { process: ProcessView; timeoutUs: number | undefined }[] = [];
+  /** Those of them to start again. */
   readonly restarted: ProcessView[] = [];
   /** The hosts to shut down. */
   readonly rebooted: string[] = [];
@@ -77,13 +79,18 @@ export class FaultInjector extends StepView implements FaultWorld {
     this.sendTo(process.host, { verb: 'signal', pid: process.pid, signal });
   }
 
+  stop(process: ProcessView, timeoutUs?: number): void {
+    this.signal(process, 'TERM');
+    this.stopping.push({ process, timeoutUs });
+  }
+
   restart(process: ProcessView): void {
     const host = this.cluster.hosts.find(({ name }) => name === process.host)!;
     if (!this.sources.members.installedOn(host).includes(process.program))
       throw new SelectionError(
         msg`[no-daemon-to-restart] ${process.program} is no daemon of ${process.host}, so only a command can start it`,
       );
-    this.signal(process, 'TERM');
+    this.stop(process);
     this.restarted.push(process);
   }
 

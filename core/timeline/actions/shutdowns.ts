@@ -18,11 +18,10 @@ import type { RunObserver } from '../observer.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import { type BoundNames, HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
+import { untilExited } from './stopping.ts';
 
 /** How long a host is off in a reboot, unless the fault has `for`. */
 export const REBOOT_US = 60_000_000;
-/** The default of systemd's `TimeoutStopSec`. */
-export const STOP_TIMEOUT_US = 90_000_000;
 /** Lets the command that asked for the shutdown return, also through ssh. */
 const RETURN_US = 100_000;
 /** The kind of event that `reboot`, `shutdown` and their kin emit. */
@@ -206,12 +205,6 @@ export class Shutdowns implements RunObserver {
     const { timeline, view, registry } = this.context;
     const due = view.processes().filter((process) => process.host === host && isDue(process));
 
-    const stillRunning = () =>
-      due.filter(({ program, pid }) =>
-        view.running(program).some((other) => other.host === host && other.pid === pid),
-      );
-
-    const isDone = () => (stillRunning().length === 0 ? true : undefined);
     const send = ({ pid }: ProcessView, signal: Signal) =>
       timeline.send(host, { verb: 'signal', pid, signal });
     for (const process of due) {
@@ -220,9 +213,6 @@ export class Shutdowns implements RunObserver {
       // A shell ignores SIGTERM, and ends with its session.
       if (!registry.roles.has(process.program)) send(process, 'HUP');
     }
-    if (await timeline.until(isDone, timeline.now + STOP_TIMEOUT_US)) return;
-
-    for (const process of stillRunning()) send(process, 'KILL');
-    await timeline.until(isDone);
+    await untilExited(this.context, due);
   }
 }

@@ -20,7 +20,7 @@ import type { ViewSources } from '../view/step-view.ts';
 import { type Commands, PATIENCE_US, type TypedCommand, untilExitOrPrompt } from './commands.ts';
 import { ContainerRestarts, restartPolicyOf } from './container-restarts.ts';
 import { watchRestartedRoles } from './restarted-roles.ts';
-import { type Shutdowns, STOP_TIMEOUT_US } from './shutdowns.ts';
+import type { Shutdowns } from './shutdowns.ts';
 import { hasUnit } from './systemd-units.ts';
 
 export const SUPERVISOR_TERMINAL = 'init';
@@ -172,15 +172,9 @@ export class Supervisor implements RunObserver {
     return membership?.returnsByStart === true || !this.members.hasLeft(host, role);
   }
 
-  /** Starts a daemon again that has got SIGTERM. Kills it first if it does not end. */
-  async restart({ host, program, pid }: ProcessView): Promise<HungStart> {
-    const { timeline, view, scenario } = this.context;
-    const isGone = () =>
-      view.running(program, host).some((other) => other.pid === pid) ? undefined : true;
-    if (!(await timeline.until(isGone, timeline.now + STOP_TIMEOUT_US))) {
-      timeline.send(host, { verb: 'signal', pid, signal: 'KILL' });
-      await timeline.until(isGone);
-    }
+  /** Starts a daemon again that has exited. */
+  startAgain({ host, program }: ProcessView): Promise<HungStart> {
+    const { scenario } = this.context;
     return this.start(
       scenario.cluster.hosts.find(({ name }) => name === host)!,
       (role) => role === program,

@@ -2,9 +2,9 @@
  * `fault`: injects a fault. The step fails if the fault would have no effect in the current state.
  *
  * A fault's `StepHandle` tracks its life. `beganAt` is set when it takes effect: at once or, if it is armed with a
- * trigger, when that fires. `endedAt` is set when it is healed, or at once if it is instantaneous, as `kill` is. Only a
- * lasting fault needs `heal`. Without `as`, its handle gets a hidden name that starts with NUL, so that `heal: all`
- * finds it.
+ * trigger, when that fires. `endedAt` is set when it is healed, at once if it is instantaneous, as `kill` is, or when
+ * the processes that it stops have exited. Only a lasting fault needs `heal`. Without `as`, its handle gets a hidden
+ * name that starts with NUL, so that `heal: all` finds it.
  */
 
 import { createMessage, msg, type Text } from '../../base/errors/message.ts';
@@ -21,6 +21,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { encodeEventFilter } from '../actions/event-filter.ts';
 import { FaultInjector } from '../actions/fault-injector.ts';
 import { REBOOT_US } from '../actions/shutdowns.ts';
+import { untilExited } from '../actions/stopping.ts';
 import type { HungStart } from '../actions/supervisor.ts';
 import { observeTriggerEnd } from '../assertions/final-checks.ts';
 import { observeSelections } from '../assertions/skipped-members.ts';
@@ -95,16 +96,17 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   definition.begin(injector, options);
   checkMissedEffects(running, sent, handle);
   storeHandle(running, fault, isLasting);
-  trackFault(running, id, handle, () => definition.describe?.(injector, options));
+  trackFault(running, injector, handle, () => definition.describe?.(injector, options));
 
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
   recordFault(running, injector, handle);
   timeline.changed();
 
+  if (injector.stopping.length > 0 || injector.rebooted.length > 0) openSignalsAhead(running);
   if (injector.rebooted.length > 0) await shutDown(running, injector, handle);
   await untilEffectVisible(context);
-  if (injector.restarted.length > 0)
-    await failOnHungStart(context, await startAgain(context, injector));
+  if (injector.stopping.length > 0)
+    await failOnHungStart(context, await finishStops(context, injector, handle));
   return injector.targetHosts();
 }
 
@@ -159,17 +161,33 @@ async function shutDown(
   if (heal && step.lasts === undefined) healAfter(context, REBOOT_US, heal);
 }
 
-async function startAgain(
-  { supervisor }: StepContext,
-  { restarted }: FaultInjector,
+/** Waits until the processes have exited, and starts each one that is to restart as soon as it has. */
+async function finishStops(
+  context: StepContext,
+  { stopping, restarted }: FaultInjector,
+  handle: StepHandle,
 ): Promise<HungStart> {
-  const starts = await Promise.all(restarted.map((process) => supervisor.restart(process)));
+  const { timeline, supervisor } = context;
+  const starts = await Promise.all(
+    stopping.map(async ({ process, timeoutUs }) => {
+      await untilExited(context, [process], timeoutUs);
+      return restarted.includes(process) ? supervisor.startAgain(process) : undefined;
+    }),
+  );
+
+  if (!handle.heal) handle.endedAt = timeline.now;
+  timeline.changed();
   return starts.find(Boolean);
 }
 
 /** Waits for one round trip to the hosts, so that the effects of the last command sent to them become visible. */
 export function untilEffectVisible({ timeline }: StepContext): Promise<void> {
   return timeline.sleepUntil(timeline.now + timeline.roundTripUs);
+}
+
+/** A check with `since` counts from the fault's beginning, so it cannot wait for the end of a step to be recorded. */
+function openSignalsAhead({ context, scope }: RunningStep<'fault'>): void {
+  void untilEffectVisible(context).then(() => context.signals.openAhead(scope));
 }
 
 function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: FaultInjector) {
@@ -183,13 +201,13 @@ function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: F
 /** Ends an instantaneous fault now. Marks a lasting fault as active, and schedules its end if it has `for`. */
 function trackFault(
   { context, step }: RunningStep<'fault'>,
-  id: string,
+  { id, stopping }: FaultInjector,
   handle: StepHandle,
   describe: ActiveFault['describe'],
 ): void {
   const { timeline, faultState } = context;
   if (!handle.heal) {
-    handle.endedAt = timeline.now;
+    if (stopping.length === 0) handle.endedAt = timeline.now;
     return;
   }
   faultState.active.set(id, { title: faultTitle(step), beganAt: timeline.now, describe });
@@ -347,11 +365,11 @@ function onTriggerFired(running: RunningStep<'fault'>, fault: PlannedFault): voi
   handle.beganAt = timeline.now;
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
   for (const { host, control } of fault.deferredCommands) timeline.send(host, control);
-  trackFault(running, id, handle, () => definition.describe?.(planner, options));
+  trackFault(running, planner, handle, () => definition.describe?.(planner, options));
   fault.restoreChanges();
 
-  void startAgain(context, planner);
+  if (planner.stopping.length > 0) void finishStops(context, planner, handle);
   if (planner.rebooted.length > 0) void shutDown(running, planner, handle);
   timeline.changed();
-  void untilEffectVisible(context).then(() => context.signals.openAhead(scope));
+  openSignalsAhead(running);
 }

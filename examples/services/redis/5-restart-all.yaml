@@ -8,7 +8,6 @@ timeline:
   - { expect: { log: Sentinel, host: each Sentinel, contains: +switch-master }, within: 20s }
   - { host: new, run: Cli set colour red, expect: OK }
   - { fault: stop, process: [each running Sentinel, each running Redis] }
-  - { expect: [{ count: Sentinel, is: 0 }, { count: Redis, is: 0 }], within: 30s }
   - { heal: everything }
   - { expect: { count: replica Redis, is: 2 }, within: 60s }
   - { expect: { role: Redis, host: new, is: master } }

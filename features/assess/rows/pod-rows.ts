@@ -19,7 +19,7 @@ const GONE_MS = 20_000;
 /**
  * Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart.
  *
- * A row has one `fault`, which scenarios.ts names `failure`. Here it stops the first role, and `followUp` does the rest.
+ * A row has one `fault`, which scenarios.ts names `failure`. Here it stops the daemons, and `followUp` does the rest.
  */
 export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry) {
   const { name: host, roles: hostRoles } = plan;
@@ -28,11 +28,8 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
   );
   const roles = rolesInStartOrder.filter((role) => hostRoles.includes(role));
 
-  const [firstStop, ...otherStops] = roles.map((role) => ({
-    fault: 'stop',
-    process: `each ${role}`,
-    host,
-  }));
+  const daemons = roles.map((role) => `each ${role}`);
+  const process = daemons.length === 1 ? daemons[0]! : daemons;
   const unreadyMs = GONE_MS + (pod.readiness?.initialDelayMs ?? 0);
   const unresolvableUntilReady = {
     fault: 'unresolvable',
@@ -40,21 +37,9 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
     for: formatDuration(unreadyMs * 1_000),
   };
 
-  const terminationSteps = (role: string) => [
-    {
-      wait: { event: 'process/exited', host, program: role },
-      since: 'failure',
-      within: GRACE_PERIOD,
-      'if possible': true,
-    },
-    { fault: 'kill', process: `each ${role}`, host, 'if possible': true },
-  ];
-
   const startCommandOf = (role: string) =>
     startCommand(role, registry.roles.get(role)!.definition, { hosts: [plan] });
   const followUpWith = (lossSteps: readonly object[]) => [
-    ...otherStops,
-    ...roles.flatMap(terminationSteps),
     ...lossSteps,
     ...(pod.resolvesWhenReady ? [unresolvableUntilReady] : []),
     { ...podReplacementFault(host, pod), for: formatDuration(GONE_MS * 1_000), as: 'gone' },
@@ -62,7 +47,7 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
     ...roles.map((role) => ({ host, run: startCommandOf(role), exit: 'any' })),
   ];
   return {
-    fault: firstStop!,
+    fault: { fault: 'stop', process, host, timeout: GRACE_PERIOD },
     followUp: followUpWith(podDataLossSteps(host, pod)),
     ...(pod.lostFolders && { followUpWithoutLoss: followUpWith([]) }),
   };

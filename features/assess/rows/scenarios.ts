@@ -383,7 +383,7 @@ function handOver(role: string, to: HostPlan, leaders: Leaders, config: TrialCon
 
   return [
     { fault: 'stop', process: `each ${role}`, host: peers },
-    { expect: [leaderCheck, { process: role, host: peers, is: 'gone' }], within: '5m' },
+    { expect: leaderCheck, within: '5m' },
     startRoleStep(role, peers, config),
   ];
 }

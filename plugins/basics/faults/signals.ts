@@ -48,17 +48,25 @@ export const kill = defineFault({
 });
 
 export const stop = defineFault({
-  summary: 'Stops a process with SIGTERM',
-  options: PROCESS_OPTIONS,
+  summary: 'Stops a process with SIGTERM. The step ends once the process has exited',
+  options: {
+    ...PROCESS_OPTIONS,
+    timeout: t.duration({
+      about: 'how long the process may take before it gets SIGKILL; by default 90 s, as in systemd',
+      optional: true,
+    }),
+  },
   example: { fault: 'stop', process: 'QuorumPeerMain', host: 'm1' },
   draw: (random) => random.process(),
   noEffect: missesSigterm,
-  begin: sendToTargets('TERM'),
+  begin(world, { process, host, timeout }) {
+    for (const target of world.targets(process, host)) world.stop(target, timeout);
+  },
 });
 
 export const restart = defineFault({
   summary:
-    'Stops a daemon with SIGTERM and starts it again. The step ends once the daemon is running, without waiting for it to be ready',
+    'Stops a daemon as `stop` does, and starts it again. The step ends once the daemon is running, without waiting for it to be ready',
   options: {
     ...PROCESS_OPTIONS,
     process: preferringRoles(

@@ -40,8 +40,8 @@ export default {
   },
   faults: {
     kill: { how: 'SIGKILL' },
-    stop: { how: 'SIGTERM' },
-    restart: { how: 'SIGTERM, then the start command' },
+    stop: { how: 'SIGTERM, and SIGKILL after its `timeout`' },
+    restart: { how: '`stop`, then the start command' },
     pause: { how: 'SIGSTOP and SIGCONT' },
     'power-off': {
       how: 'ends the network and all processes at once. Only an isolated disk loses unsynced data',

@@ -140,7 +140,7 @@ test.each([
   check(
     [
       typed("create 't', 'f', SPLITS => ['m']"),
-      { fault: 'stop', process: 'HRegionServer', host: 'r1' },
+      on('r1', 'kill $(cat /tmp/*-regionserver.pid)'),
       { wait },
       kill('HMaster', 'm1'),
       { wait: '5s' },

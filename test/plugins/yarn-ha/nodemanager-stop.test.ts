@@ -16,6 +16,7 @@ const JOB = [
   { expect: { application: 'Sleep job', is: 'RUNNING' }, within: '1m' },
 ];
 const STOP = { fault: 'stop', process: 'NodeManager', as: 'stop' };
+const SIGTERM = { host: 'w1', run: 'kill $(cat /tmp/*-nodemanager.pid)' };
 const isGone = (within: string) => ({
   expect: { role: 'NodeManager', host: 'w1', is: 'gone' },
   within,
@@ -29,12 +30,12 @@ async function passes(keys: object, timeline: readonly object[]): Promise<void> 
 test('without log aggregation a stop takes 17 s, also after a second signal', () =>
   passes({}, [
     ...JOB,
-    STOP,
+    { ...SIGTERM, as: 'stop' },
     { wait: '2s' },
     {
       expect: [{ role: 'NodeManager', host: 'w1', is: 'stopping' }, { not: { cluster: 'whole' } }],
     },
-    { host: 'w1', run: 'kill $(cat /tmp/*-nodemanager.pid)' },
+    SIGTERM,
     isGone('17s..18s'),
   ]));
 

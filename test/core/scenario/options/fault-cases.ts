@@ -6,6 +6,7 @@ import {
   type Cases,
   client,
   memberIs,
+  PAUSE,
   type Plain,
   REAL,
   SOON,
@@ -155,7 +156,15 @@ const REPLACE = { fault: 'replace', host: 's1' };
 
 export const FAULT_CASES: Readonly<Record<string, Cases>> = {
   kill: processCases('kill', 'process/exited'),
-  stop: processCases('stop', 'process/exited'),
+  stop: {
+    ...processCases('stop', 'process/exited'),
+    timeout: {
+      before: [{ ...PAUSE, for: '2s' }],
+      step: { fault: 'stop', process: 'each Member', timeout: '1m' },
+      otherwise: '100ms',
+      after: [{ expect: { not: { event: 'process/exited', program: 'Member', signal: 'KILL' } } }],
+    },
+  },
   restart: processCases('restart', 'process/exited'),
   pause: processCases('pause', 'process/stopped'),
   'power-off': {
