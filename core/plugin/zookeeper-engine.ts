@@ -21,7 +21,7 @@ export {
 } from '../zookeeper/protocol/jute.ts';
 export { fieldLimit, propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { type MultiOperation, MultiRequest, MultiResponse } from '../zookeeper/protocol/multi.ts';
-export { CreateMode, OP_NAMES, Op, Xid } from '../zookeeper/protocol/opcodes.ts';
+export { CreateMode, OP_NAMES, Op, Perm, Xid } from '../zookeeper/protocol/opcodes.ts';
 export {
   ConnectRequest,
   ConnectResponse,

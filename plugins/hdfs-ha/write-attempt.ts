@@ -14,8 +14,9 @@ import { plannedNameservices, superuserOf } from './placement.ts';
 import { connectHdfs } from './public/index.ts';
 import { neededLogin } from './workloads/workload-login.ts';
 
+const OVER_QUOTA = 'QuotaExceededException';
 /** The endings of exceptions that concern this user or this path, and not the service. */
-const REFUSALS = ['AccessControlException', 'AuthorizationException', 'QuotaExceededException'];
+const REFUSALS = ['AccessControlException', 'AuthorizationException', OVER_QUOTA];
 
 type Target = { readonly user: string; readonly nameservices: readonly string[] };
 
@@ -28,12 +29,18 @@ export function target({ cluster }: CheckWorld): Target {
 
 export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>> {
   const { user, nameservices } = given as Target;
+  const path = `/serving-${sys.host.name}`;
   return asHadoopClient(sys, async () => {
     sys.env.set('HADOOP_USER_NAME', user);
-    for (const uri of fileSystems(Configuration.load(sys, HDFS_SITE), nameservices))
-      await connectHdfs(sys, { 'fs.defaultFS': uri }).write(`/serving-${sys.host.name}`, 'x', {
-        overwrite: true,
-      });
+    for (const uri of fileSystems(Configuration.load(sys, HDFS_SITE), nameservices)) {
+      const error = await exceptionOf(() =>
+        connectHdfs(sys, { 'fs.defaultFS': uri }).write(path, 'x', { overwrite: true }),
+      );
+      // The only quota above this file is that of the root, which every file counts against.
+      if (error?.javaClass.endsWith(OVER_QUOTA)) return cannotWrite(error.text);
+      if (error) throw error;
+    }
+    return CAN_WRITE;
   });
 }
 

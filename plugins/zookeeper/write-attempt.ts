@@ -2,7 +2,8 @@
 
 import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/plugin/index.ts';
 import { hostPlan } from '../../core/plugin/internal.ts';
-import { connect, KeeperException } from '../../core/plugin/zookeeper.ts';
+import { type Client, connect, is, KeeperException } from '../../core/plugin/zookeeper.ts';
+import { Perm } from '../../core/plugin/zookeeper-engine.ts';
 import { javaBoolean } from '../../core/stdlib/java/index.ts';
 import { CAN_WRITE, cannotWrite, mayNotWrite } from '../basics/api.ts';
 import { readTextIfExists } from './commands/java-tool.ts';
@@ -59,29 +60,42 @@ export async function attempt(sys: System, ensembles: TraceValue): Promise<Verdi
     );
     if (addresses.length === 0)
       return mayNotWrite(`its settings need a ${key}, and no server has one`);
-    const error = await createZnode(sys, [...new Set(addresses)], properties);
-    if (error) return isOutage(error) ? cannotWrite(error.message) : mayNotWrite(error.message);
+    const verdict = await createZnode(sys, [...new Set(addresses)], properties);
+    if (verdict.holds !== true) return verdict;
   }
 
   return CAN_WRITE;
 }
 
-/** Retries after a lost connection. Returns the error at which it gives up. */
+/** Retries after a lost connection. */
 async function createZnode(
   sys: System,
   addresses: readonly string[],
   properties: ReadonlyMap<string, string>,
-): Promise<KeeperException | undefined> {
+): Promise<Verdict<Truth>> {
   const deadlineMs = sys.clock.monotonic() + CONNECT_TIMEOUT_MS;
   for (;;) {
     try {
       const client = await connect(sys, addresses, { properties, waitMs: CONNECT_TIMEOUT_MS });
-      await client.tryCreate(`/serving-${sys.host.name}`, '');
-      return undefined;
+      return await createBelowRoot(client, `/serving-${sys.host.name}`);
     } catch (error) {
       if (!(error instanceof KeeperException)) throw error;
-      if (!isOutage(error) || sys.clock.monotonic() >= deadlineMs) return error;
+      if (!isOutage(error)) return mayNotWrite(error.message);
+      if (sys.clock.monotonic() >= deadlineMs) return cannotWrite(error.message);
       await sys.sleep(RETRY_MS);
     }
+  }
+}
+
+/** @throws KeeperException, also if the root refuses this client but may admit one with credentials */
+async function createBelowRoot(client: Client, path: string): Promise<Verdict<Truth>> {
+  try {
+    await client.tryCreate(path, '');
+    return CAN_WRITE;
+  } catch (error) {
+    if (!is(error, 'noAuth')) throw error;
+    const { acl } = await client.getACL('/');
+    if (acl.some(({ perms }) => perms & Perm.create)) throw error;
+    return cannotWrite('the ACL of / lets no client create a znode');
   }
 }

@@ -110,18 +110,40 @@ test.each([
   expect(run.report()).not.toContain('no client confirmed');
 });
 
-test('one working client is enough, and a quota disproves nothing', async () => {
+test('one working client is enough', async () => {
   const run = await play({
     cluster: { hosts: { m1: { roles: ['NameNode', 'DataNode'] }, 'c[1:2]': {} } },
     timeline: [
       { configure: 'core-site.xml', host: 'c1', set: { 'fs.defaultFS': 'hdfs://m1:1234' } },
       { expect: serving },
-      { host: 'm1', run: 'hdfs dfsadmin -setQuota 1 /' },
-      { expect: serving },
     ],
   });
   run.expectPassed();
-  expect(run.report()).toMatch(/no client confirmed.*QuotaExceeded/);
+  expect(run.report()).not.toContain('no client confirmed');
+});
+
+function playAfter(run: string, check: object) {
+  const hosts = { m1: { roles: ['NameNode', 'DataNode', 'QuorumPeerMain'] }, c1: {} };
+  const timeline = [{ host: 'm1', run }, { expect: check }];
+  return play({ cluster: { hosts }, timeline }, { strict: true });
+}
+
+test.each([
+  ['hdfs dfsadmin -setQuota 1 /', 'NSQuotaExceededException'],
+  ['hdfs dfsadmin -setSpaceQuota 1m /', 'DSQuotaExceededException'],
+  ['zkCli.sh setAcl / world:anyone:r', 'lets no client create a znode'],
+])('nobody is served after `%s`', async (run, why) => {
+  (await playAfter(run, { not: serving })).expectPassed();
+  expect((await playAfter(run, serving)).expectFailed().actual).toContain(why);
+});
+
+test('a quota on one directory leaves the cluster serving', async () => {
+  (await playAfter('hdfs dfs -mkdir /a; hdfs dfsadmin -setQuota 1 /a', serving)).expectPassed();
+});
+
+test('a root that admits only clients with credentials disproves nothing', async () => {
+  const run = await playAfter('zkCli.sh setAcl / world:anyone:r,digest:app:x:cdrwa', serving);
+  expect(run.result.failure).toMatchObject({ by: 'check/serving-unconfirmed' });
 });
 
 test('a plugin decides with its own client, and gets a note without one', async () => {
