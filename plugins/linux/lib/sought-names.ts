@@ -9,7 +9,7 @@ interface Filter {
   namesIn(script: string, args: readonly string[]): string[];
 }
 
-const JQ: Filter = { program: /^jq$/, valueOption: /^--indent$/, namesIn: namesInJq };
+const JQ: Filter = { program: /^jq$/, valueOption: /^(--indent|-L)$/, namesIn: namesInJq };
 
 const FILTERS: readonly Filter[] = [
   {

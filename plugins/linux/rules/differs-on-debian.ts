@@ -7,9 +7,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 import type { Example, Rule } from '../../../core/rules/rule.ts';
 
 export type DebianDifference =
-  | { readonly of: 'jq-feature'; readonly name: string }
-  | { readonly of: 'jq-empty-input' }
-  | { readonly of: 'sshd-disabled' };
+  { readonly of: 'jq-feature'; readonly name: string } | { readonly of: 'sshd-disabled' };
 
 declare module '../../../core/base/observation.ts' {
   interface Observations {
@@ -24,12 +22,6 @@ export const differsOnDebian: Rule = {
   hint: 'Do without it, unless your hosts have a newer jq.',
   judge: {
     'differs-on-debian'({ difference }) {
-      if (difference.of === 'jq-empty-input')
-        return {
-          message: msg`[jq-empty-input] \`jq -e\` got no input and failed, but jq 1.6, which Debian 12 has, succeeds without input`,
-          hint: msg`[jq-empty-input-hint] Write \`jq -en 'input | FILTER'\`, which fails in both releases.`,
-        };
-
       if (difference.of === 'sshd-disabled')
         return {
           message: msg`[sshd-disabled] disabling sshd has no effect here, but a real host would boot without it`,
@@ -46,12 +38,6 @@ export function examples(): Example[] {
     timeline: [{ host: m1, run: ${JSON.stringify(run)}, exit: any }]
   `;
   return [
-    {
-      shows: 'a health check gets no answer',
-      scenario: step('true | jq -e .up'),
-      gives: { says: 'succeeds without input' },
-    },
-    { shows: 'it gets one', scenario: step('echo {} | jq -e .up'), gives: 'nothing' },
     {
       shows: 'a filter has a newer function',
       scenario: step('echo -1 | jq abs'),

@@ -56,8 +56,6 @@ async function noteOf(run: string): Promise<string | undefined> {
 }
 
 test.each([
-  ['echo | jq -re .a', 'without input'],
-  [': > f; echo .a > p; jq -ef p f', 'without input'],
   [`jq -n --arg a b '$a | trim'`, '`trim`'],
   [`jq -n '"\\(1 | abs)"'`, '`abs`'],
   [`jq -n '{a: 1} | pick(.a)'`, '`pick(…)`'],
@@ -71,9 +69,7 @@ test.each([
 });
 
 test.each([
-  'echo 1 | jq -e empty',
-  `true | jq -en 'input | .a'`,
-  'true | jq -es .[]',
+  'true | jq -e .a',
   'true | jq .a',
   `jq -n '{abs: 1, if: 2} | .abs, {trim}, "trim if" # pick(.a)'`,
   `jq -n 'def abs: 1; def f(trim): trim; abs, f(1)'`,
@@ -82,4 +78,33 @@ test.each([
   `jq -n 'abs abs'`,
 ])('jq 1.6 gives the same for `%s`', async (run) => {
   expect(await noteOf(run)).toBeUndefined();
+});
+
+// The statuses are those of Debian's jq 1.6.
+test.each([
+  ['echo | jq -re .a', 0],
+  ['true | jq -e', 0],
+  ['true | jq --exit-status .a', 0],
+  [': > f; echo .a > p; jq -ef p f', 0],
+  ["echo 1 2 > f; echo 'select(. == 1)' > p; jq -e -f p f", 4],
+  ['echo 1 | jq -e empty', 4],
+  ['echo | jq -eR empty', 4],
+  ["true | jq -en 'input | .a'", 5],
+  ['true | jq -es .[]', 4],
+  ['echo {} | jq -e .a', 1],
+  ["echo 1 2 | jq -e 'select(. == 1) # first'", 4],
+  ["echo 1 2 | jq -e 'select(. == 2)'", 0],
+  ["echo false 2 | jq -e 'select(. != 2)'", 4],
+  ['echo 1 null | jq -e .', 1],
+  ["echo 1 | jq -e --arg a . '$a'", 0],
+  ['echo 1 | jq -e --arg a empty empty', 4],
+  ['echo 1 | jq -e -L /tmp empty', 4],
+  ['echo 1 | jq -e halt', 0],
+  ["echo 1 | jq -e 'halt_error(1)'", 1],
+  ["echo 1 | jq -e 'halt_error(4)'", 4],
+  ["echo 1 2 | jq -e 'if . == 1 then error else . end'", 0],
+  ['echo 1 | jq -e .a', 5],
+])('`%s` exits with %d', async (run, exit) => {
+  const cluster = { plugins: ['linux'], hosts: ['m1'] };
+  (await play({ cluster, timeline: [{ host: 'm1', run, exit }] })).expectPassed();
 });

@@ -1913,8 +1913,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '请在启动命令和 `hadoop-env.sh` 等文件中查找它。如果你的主机上也没有它，请把它列在 `absent-programs` 中。如果它的结果无关紧要，请在集群中加入 `without: { warning: check/script-incomplete, because: … }`。否则请使用该文件的副本，在其中直接写入结果。',
   'gap-limit': '`{1}` 不会被强制执行，所以没有进程会触及这个限制',
   'gap-limit-hint': '请去掉这个限制，并把它会导致的失败作为故障注入。',
-  'jq-empty-input': '`jq -e` 没有输入，因此失败了；但 Debian 12 自带的 jq 1.6 在没有输入时会成功',
-  'jq-empty-input-hint': "请写 `jq -en 'input | FILTER'`，它在两个版本中都会失败。",
   'sshd-disabled': '在这里禁用 sshd 不起作用，但真实主机开机后不会再启动它',
   'sshd-disabled-hint': '重启之后，不要依赖通过 ssh 登录这台主机。',
   'limit-not-enforced': '没有进程会触及这个限制',
