@@ -133,7 +133,8 @@ function rebootScenario(
 }
 
 /**
- * Returns the step that waits for recovery. A quorum of two is never redundant, so it only has to be healthy (`whole`).
+ * Returns the step that waits for recovery. A cluster with a quorum of two, or with one copy of its data, is never
+ * redundant, so it only has to be healthy (`whole`).
  */
 function recoveryStep(plugins: ImportedCluster['plugins'], plan: ImportedCluster['plan']) {
   const votersOf = (role: string) =>
@@ -147,13 +148,20 @@ function recoveryStep(plugins: ImportedCluster['plugins'], plan: ImportedCluster
       ([role]) =>
         `${role} has only two voters, so it loses its quorum while one is down. Add a third, then expect \`redundant\` here.`,
     );
-  const note = compact([manualFailoverNote(plugins, plan), ...twoVoterWarnings]).join(' ');
+  const warnings = compact([...twoVoterWarnings, oneReplicaNote(plugins, plan)]);
+  const note = compact([manualFailoverNote(plugins, plan), ...warnings]).join(' ');
 
   return {
     ...(note && { note }),
-    expect: { cluster: twoVoterWarnings.length > 0 ? 'whole' : 'redundant' },
+    expect: { cluster: warnings.length > 0 ? 'whole' : 'redundant' },
     within: RECOVERY_LIMIT,
   };
+}
+
+function oneReplicaNote(plugins: ImportedCluster['plugins'], plan: ImportedCluster['plan']) {
+  const modes = plugins.flatMap(({ failureModes }) => failureModes?.['one-replica'] ?? []);
+  const mode = modes.find(({ change }) => change?.(plan)?.length);
+  return mode && `${mode.why} ${mode.fix} Then expect \`redundant\` here.`;
 }
 
 /** Returns a hint for clusters without automatic failover, where the recovery step needs an operator's command. */

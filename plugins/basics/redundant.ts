@@ -1,7 +1,7 @@
 /** `cluster: redundant`: asks the plugin of each system whether the daemons of a whole cluster are in sync. */
 
 import type { CheckWorld, ProcessView, Truth, Verdict } from '../../core/plugin/index.ts';
-import type { DamagedFile, Peer, RunningSystem } from '../../core/plugin/internal.ts';
+import type { DamagedFile, Peer } from '../../core/plugin/internal.ts';
 import { isHeavyLoss, msg, render, type Text, withRemark } from '../../core/plugin/internal.ts';
 import { countVotes } from '../../core/plugin/zookeeper-engine.ts';
 import { isMajority } from './peers.ts';
@@ -52,6 +52,7 @@ export function checkRedundant(
   world: CheckWorld,
   answerOf: AnswerOf,
   furtherAnswerOf: FurtherAnswerOf,
+  except: readonly string[] | undefined,
 ): Verdict<Truth> {
   if (world.systems.length === 0) return unknown(msg`[no-system] no host runs a daemon`);
 
@@ -59,7 +60,10 @@ export function checkRedundant(
     world.cluster.hosts.filter((host) => world.daemonsOn(host).length > 0).map(({ name }) => name),
   );
   const verdicts = [
-    ...world.systems.map((system) => checkSystem(system, world, answerOf, furtherAnswerOf)),
+    ...world.systems.map(
+      ({ name, redundancy }) =>
+        redundancy?.check(world, answerOf, furtherAnswerOf, except) ?? undeclared(name),
+    ),
     ...faultyLinks(servers, world),
     ...faultyHosts(servers, world),
   ];
@@ -77,13 +81,7 @@ export function checkRedundant(
   );
 }
 
-function checkSystem(
-  { name, redundancy }: RunningSystem,
-  world: CheckWorld,
-  answerOf: AnswerOf,
-  furtherAnswerOf: FurtherAnswerOf,
-): Verdict<Truth> {
-  if (redundancy) return redundancy.check(world, answerOf, furtherAnswerOf);
+function undeclared(name: string): Verdict<Truth> {
   return unknown(
     msg`[plugin-cannot-tell-redundancy] the plugin \`${name}\` does not declare \`redundancy\`, so this check cannot pass. Use \`cluster: whole\` and your own checks instead`,
   );

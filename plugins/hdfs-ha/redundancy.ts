@@ -8,6 +8,7 @@ import type {
 } from '../../core/plugin/index.ts';
 import type { Peer } from '../../core/plugin/internal.ts';
 import { hostPlan, msg, render, type Text, withEvidence } from '../../core/plugin/internal.ts';
+import { briefList } from '../hadoop-common/api.ts';
 import { acceptsEdits, hasJournal, journalPeers, journalsInReach } from '../journalnode/api.ts';
 import { indispensableMember, isMajority, redundantUnless } from '../zookeeper/api.ts';
 import { askAboutDamage, damageProblem } from './damage.ts';
@@ -17,7 +18,7 @@ import type { RedundancyView } from './namenode/namesystem/redundancy-view.ts';
 export const redundancy: RedundancyDefinition = {
   asks: { role: NAMENODE, view: 'redundancy' },
   asksFurther: askAboutDamage,
-  check(world, answerOf, furtherAnswerOf = () => null) {
+  check(world, answerOf, furtherAnswerOf = () => null, except = []) {
     for (const nameNode of world.processes(NAMENODE)) {
       const view = answerOf(nameNode) as RedundancyView | null;
       if (!view) {
@@ -28,7 +29,8 @@ export const redundancy: RedundancyDefinition = {
       const missing =
         journalProblem(nameNode, view, world) ??
         tailingProblem(nameNode, view, world) ??
-        blockProblem(nameNode, view, world);
+        blockProblem(nameNode, view, world) ??
+        singleCopyProblem(nameNode, view, world, except);
       if (missing)
         return withEvidence(redundantUnless(missing), () => lostJournals(nameNode, world));
     }
@@ -114,6 +116,22 @@ function blockProblem(
     return msg`[hdfs-open-file-exposed] the open file ${view.exposedFile} has no spare replica of its last block until it is closed or its lease is recovered`;
   if (!view.lacksReplicas) return undefined;
   return msg`[hdfs-lacks-replicas] the NameNode on ${host} has missing or under-replicated blocks; see \`hdfs fsck /\`. If a DataNode logs ReplicaAlreadyExistsException, run \`hdfs dfsadmin -triggerBlockReport\` for it`;
+}
+
+/** Like a single NameNode, a single DataNode is not meant to be redundant. */
+function singleCopyProblem(
+  nameNode: ProcessView,
+  { singleCopies = [] }: RedundancyView,
+  world: CheckWorld,
+  except: readonly string[],
+): Text | undefined {
+  if (singleCopies.length === 0 || dataNodesOf(nameNode, world).length < 2) return undefined;
+
+  const isExcepted = (path: string) =>
+    except.some((top) => `${path}/`.startsWith(top.replace(/\/*$/, '/')));
+  const paths = singleCopies.filter((path) => !isExcepted(path));
+  if (paths.length === 0) return undefined;
+  return msg`[hdfs-single-copy] HDFS keeps only one replica of ${briefList(paths)}. Raise that with \`hdfs dfs -setrep\`, or list what needs no spare under \`except\``;
 }
 
 function hostAt(address: string, world: CheckWorld): string {

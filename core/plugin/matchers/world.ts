@@ -162,12 +162,13 @@ export interface RedundancyDefinition {
   ): readonly { daemon: ProcessView; view: string; argument: string }[];
   /**
    * Whether all members, standbys and replicas are in sync. Called only while `cluster: whole` holds. Must have no side
-   * effects.
+   * effects. `except` has the files and directories that need no second copy.
    */
   check(
     world: CheckWorld,
     answerOf: (daemon: ProcessView) => TraceValue,
     furtherAnswerOf?: (daemon: ProcessView, view: string) => TraceValue,
+    except?: readonly string[],
   ): Verdict<Truth>;
 }
 

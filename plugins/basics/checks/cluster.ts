@@ -57,8 +57,16 @@ export const cluster = defineExpectation({
       about:
         '`led`: in each ensemble or nameservice, every role that can lead has a leader that is not paused and can reach its quorum. `whole`: in addition, every daemon is running, and the current master counts it as a live member. `redundant`: in addition, quorum members are in sync, standby NameNodes are tailing edits, and blocks and workers have a spare in service (no failover is attempted). `serving`: a new client of each system can write, and MapReduce jobs do not fail',
     }),
+    except: t.list(t.path(), {
+      about: 'for `redundant`: the HDFS files and directories that are meant to have one copy',
+      optional: true,
+    }),
   },
   example: { cluster: 'whole' },
+  conflict: ({ cluster, except }) =>
+    except && cluster !== 'redundant'
+      ? msg`[except-needs-redundant] \`except\` applies only to \`cluster: redundant\``
+      : undefined,
   noCommand:
     'No single command covers all systems. An operator would run the commands for the `process` and `role` checks on each daemon.',
   kinds: () => [],
@@ -89,7 +97,8 @@ export const cluster = defineExpectation({
     }
     if (cluster === 'redundant') {
       const furtherAnswerOf = furtherAnswers(answers.slice(probes.length), world);
-      return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf, furtherAnswerOf)), world);
+      const verdict = checkRedundant(world, answerOf, furtherAnswerOf, options.except);
+      return withLeaderDoubt(mayRecover(verdict), world);
     }
 
     const lockedOut =

@@ -100,6 +100,19 @@ test.each([
 });
 
 test.each([
+  [1, 'whole'],
+  [2, 'redundant'],
+])('with %d replicas, the first scenario waits for `cluster: %s`', async (replicas, state) => {
+  const cluster = await imported({
+    'core-site.xml': CORE,
+    'hdfs-site.xml': `<configuration><property><name>dfs.replication</name><value>${replicas}</value></property></configuration>`,
+    workers: 'elm\noak\n',
+  });
+  const [text] = starterScenarios(cluster, undefined).values();
+  expect(text).toContain(`{ cluster: ${state} }`);
+});
+
+test.each([
   ['lab/data:latest', 'Quorate assumes Hadoop 3.3.6'],
   [
     'lab/my-hadoop:3.4.1',

@@ -21,6 +21,8 @@ export type RedundancyView = {
   readonly neededNode?: string;
   /** The path of an open file whose last block has no spare replica. */
   readonly exposedFile?: string;
+  /** The paths of the files that have data and a replication factor of 1, sorted. Only an active NameNode tells. */
+  readonly singleCopies?: readonly string[];
   /** Set by a standby that cannot read the shared edits. A real NameNode does not tell. */
   readonly readsNoEdits?: true;
   /** The URI with which a real NameNode runs. A simulated one publishes its JournalNodes. */
@@ -34,6 +36,7 @@ export function exposeRedundancy(
 ): void {
   const reported = listNodes(ns, (node) => (hasReported(node) ? node.registration.address : null));
   const outOfService = listNodes(ns, (node) => (node.inService ? null : node.uuid));
+  const singleCopies = listSingleCopies(ns);
   ns.sys.expose('redundancy', (): RedundancyView => {
     const { blocks, safeMode } = ns;
     const { populating } = blocks.redundancy;
@@ -47,6 +50,7 @@ export function exposeRedundancy(
       laggingJournals: (editLog.quorum?.links ?? []).filter((link) => link.isLagging).map(String),
       ...(neededNode && { neededNode }),
       ...(exposedFile && { exposedFile }),
+      ...(populating && { singleCopies: singleCopies() }),
       ...(!readsEdits() && { readsNoEdits: true }),
     };
   });
@@ -65,6 +69,21 @@ function listNodes(ns: Namesystem, rowOf: (node: DatanodeDescriptor) => string |
       rowOf,
     });
     return withoutNulls(table.rows);
+  };
+}
+
+/** Returns a function that lists them, and visits the blocks again only after an edit. */
+function listSingleCopies(ns: Namesystem): () => readonly string[] {
+  let listed: { txId: number; paths: readonly string[] } | undefined;
+  return () => {
+    if (listed?.txId === ns.lastAppliedTxId) return listed.paths;
+
+    const paths = new Set<string>();
+    // An erasure-coded file has a replication factor of 1 too, but its blocks have a group.
+    for (const { file, group } of ns.blocks.all)
+      if (file?.replication === 1 && !group) paths.add(pathOf(file));
+    listed = { txId: ns.lastAppliedTxId, paths: immutable([...paths].toSorted()) };
+    return listed.paths;
   };
 }
 

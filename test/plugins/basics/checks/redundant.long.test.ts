@@ -248,3 +248,51 @@ test('a drained RegionServer is no spare until it has restarted', async () => {
   });
   run.expectPassed();
 });
+
+const PUT_SINGLE = 'hdfs dfs -mkdir /job; hdfs dfs -D dfs.replication=1 -put /etc/hosts /job/out';
+
+function playAfter(run: string, ...steps: readonly object[]) {
+  return play({ cluster: { hosts: dataNodes }, timeline: [{ host: 'm1', run }, ...steps] });
+}
+
+test.each([
+  [PUT_SINGLE, undefined, '/job/out'],
+  [PUT_SINGLE, ['/jo', '/job/out/x'], '/job/out'],
+  [`${PUT_SINGLE}; hdfs dfs -mv /job/out /kept`, ['/job'], '/kept'],
+  ['hdfs dfs -put /etc/hosts /a; hdfs dfs -setrep 1 /a', undefined, '/a'],
+])('it names the file with one copy after `%s`, except for %j', async (run, except, path) => {
+  const played = await playAfter(run, { expect: { ...redundant, ...(except && { except }) } });
+  expect(played.expectFailed().actual).toContain(`only one replica of ${path}.`);
+});
+
+test('a file with one copy counts until it is excepted, replicated or deleted', async () => {
+  const run = await playAfter(
+    PUT_SINGLE,
+    closed,
+    ...['/job/out', '/job', '/job/', '/'].map((path) => ({
+      expect: { ...redundant, except: [path] },
+    })),
+    { host: 'm1', run: 'hdfs dfs -setrep 2 /job/out' },
+    gate,
+    { host: 'm1', run: 'hdfs dfs -setrep 1 /job/out' },
+    closed,
+    { host: 'm1', run: 'hdfs dfs -rm /job/out' },
+    gate,
+  );
+  run.expectPassed();
+});
+
+test.each([
+  ['an empty file', 'hdfs dfs -D dfs.replication=1 -touchz /a'],
+  [
+    'an erasure-coded file',
+    'hdfs ec -enablePolicy -policy XOR-2-1-1024k; hdfs ec -setPolicy -path / -policy XOR-2-1-1024k; hdfs dfs -put /etc/hosts /a',
+  ],
+])('%s is no single copy', async (_, run) => {
+  (await playAfter(run, gate)).expectPassed();
+});
+
+test('`except` is rejected for the other words', async () => {
+  const run = playAfter('true', { expect: { cluster: 'whole', except: ['/job'] } });
+  await expect(run).rejects.toThrow('applies only to `cluster: redundant`');
+});

@@ -29,6 +29,7 @@ export interface Question {
 export const UNPAIRED: Readonly<Record<string, string>> = {
   event: "Events exist only in the simulator's trace.",
   measure: 'A metric is computed from the activity of clients and daemons over a period.',
+  'cluster except': 'It states an intention, which no command shows.',
   'file synced': 'Only a power failure shows what was synced.',
   'datanode is: stale': 'The report shows only the time of the last contact.',
 };

@@ -1256,6 +1256,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'hdfs-standby-reads-no-edits': '{1} 上的备用 NameNode 读不到编辑日志；请查看它的日志',
   'hdfs-no-spare-datanode': '{1} 处于维护或退役状态时，HDFS 不能再失去 DataNode',
   'hdfs-open-file-exposed': '在关闭或恢复租约之前，打开的文件 {1} 的最后一个块没有多余的副本',
+  'hdfs-single-copy':
+    'HDFS 只为 {1} 保留一个副本。请用 `hdfs dfs -setrep` 提高副本数，或把不需要多余副本的路径列在 `except` 下',
+  'except-needs-redundant': '`except` 只适用于 `cluster: redundant`',
   'exited-during-uptime': '{2} 上的 {1} 在预先运行期间退出，状态码为 {3}',
   'upload-written-at-end': 'DataNode 在输入结束后才打开并写入文件',
   'uptime-needs-daemons':

@@ -38,6 +38,7 @@ final class Redundancy {
         SpareReplicas spares = new SpareReplicas(namesystem, inService);
         spares.neededNode().ifPresent(address -> view.put("neededNode", address));
         spares.exposedFile().ifPresent(path -> view.put("exposedFile", path));
+        view.put("singleCopies", spares.singleCopies());
       }
       return view;
     } finally {

@@ -7,6 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.hadoop.hdfs.protocol.Block;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants.DatanodeReportType;
 import org.apache.hadoop.hdfs.server.blockmanagement.BlockInfo;
@@ -53,6 +55,17 @@ final class SpareReplicas {
       if (last != null && openBlockLacksSpare(last, file)) return Optional.of(file.getFullPathName());
     }
     return Optional.empty();
+  }
+
+  List<String> singleCopies() {
+    Set<String> paths = new TreeSet<>();
+    for (Object stored : (Iterable<?>) Inside.field(Inside.field(blocks, "blocksMap"), "blocks")) {
+      BlockInfo block = (BlockInfo) stored;
+      if (block.isDeleted() || block.isStriped() || block.getReplication() != 1) continue;
+      INode file = namesystem.getFSDirectory().getInode(block.getBlockCollectionId());
+      if (file != null) paths.add(file.getFullPathName());
+    }
+    return new ArrayList<>(paths);
   }
 
   private boolean lacksSpare(BlockInfo block) {
