@@ -46,6 +46,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'it changes one of the `programs`': ['args'],
   'the drawn commands start and stop ZooKeeper and HBase as root': ['service-accounts'],
   'it has one value': ['user'],
+  'it only turns a `stop` into a `kill`, and both are drawn': ['timeout'],
   'it affects only imports': ['only-started'],
   'it affects only real processes': ['isolated', 'file-system', 'relies-on-syncfs'],
 };
