@@ -67,6 +67,7 @@ export const WAITING = [
   'cli/commands/completion/shells',
   'cli/commands/run/watch/',
   'core/scenario/options/real',
+  'docs/next-steps/real',
   'features/explore/real/',
   'features/interactive/terminal',
   'features/real/agent-shell',
