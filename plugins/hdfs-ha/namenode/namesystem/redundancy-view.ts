@@ -36,12 +36,13 @@ export function exposeRedundancy(
 ): void {
   const reported = listNodes(ns, (node) => (hasReported(node) ? node.registration.address : null));
   const outOfService = listNodes(ns, (node) => (node.inService ? null : node.uuid));
-  const singleCopies = listSingleCopies(ns);
+  const currentSingleCopies = listSingleCopies(ns);
   ns.sys.expose('redundancy', (): RedundancyView => {
     const { blocks, safeMode } = ns;
     const { populating } = blocks.redundancy;
     const neededNode = populating && findNeededNode(ns, outOfService());
     const exposedFile = populating && findExposedFile(ns);
+    const singleCopies = populating ? currentSingleCopies() : [];
 
     return {
       isInSafeMode: safeMode.on,
@@ -50,7 +51,7 @@ export function exposeRedundancy(
       laggingJournals: (editLog.quorum?.links ?? []).filter((link) => link.isLagging).map(String),
       ...(neededNode && { neededNode }),
       ...(exposedFile && { exposedFile }),
-      ...(populating && { singleCopies: singleCopies() }),
+      ...(singleCopies.length > 0 && { singleCopies }),
       ...(!readsEdits() && { readsNoEdits: true }),
     };
   });
