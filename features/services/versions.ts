@@ -9,6 +9,7 @@ import type { ProgramVersion } from '../../core/result/result.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
 import { inheritedEnvironment } from './environment.ts';
+import { shellFor } from './keeper/shell.ts';
 
 const TIMEOUT_MS = 60_000;
 const DOTTED_NUMBER = /\d+(\.\d+)+/;
@@ -57,11 +58,12 @@ function runVersionCommand(
   const fixed = Object.entries(declared).filter(([, text]) => findPlaceholders(text).length === 0);
   const env = { ...inheritedEnvironment(cluster), ...Object.fromEntries(fixed) };
   const options = { cwd, env, timeout: TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
+  const [shell, ...shellOptions] = shellFor(env);
 
   return new Promise((resolve) => {
     const child = execFile(
-      '/bin/sh',
-      ['-c', version!.command],
+      shell,
+      [...shellOptions, '-c', version!.command],
       options,
       (error, stdout, stderr) => {
         const failure = error?.killed

@@ -6,6 +6,7 @@ import type { Readable } from 'node:stream';
 import { limitCommand, MARKER } from './marker.ts';
 import { closeWriters, type OutputPipes } from './output-pipes.ts';
 import type { Launch } from './protocol.ts';
+import { shellFor } from './shell.ts';
 
 export interface Shell {
   readonly child: ChildProcess;
@@ -26,10 +27,12 @@ export async function spawnShell(
   { pipes, stdin }: Streams,
 ): Promise<Shell> {
   const { args, cwd, env } = launch;
+  const [shell, ...shellOptions] = shellFor(env);
+  const script = limitCommand(marker) + scriptOf(launch);
   const pair = pipes.take(env.PATH);
   const [stdout, stderr] = pair ?? [];
   try {
-    const child = spawn('/bin/sh', ['-c', limitCommand(marker) + scriptOf(launch), 'sh', ...args], {
+    const child = spawn(shell, [...shellOptions, '-c', script, 'sh', ...args], {
       cwd,
       env: { ...env, [MARKER]: marker },
       detached: true,
