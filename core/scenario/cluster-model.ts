@@ -42,7 +42,7 @@ export interface ClusterModel extends ClusterPlan {
   readonly plugins: readonly string[];
   /** The scripts that run as roles; undefined if there are none. */
   readonly programs?: readonly ProgramPlan[];
-  /** The names under `inherit-env`. Undefined if real processes inherit the whole environment. */
+  /** The names under `inherit-env`. Undefined without that key. */
   readonly inheritedVariables?: readonly string[];
   /** Undefined if there are none. */
   readonly secrets?: readonly DeclaredSecret[];

@@ -19,7 +19,7 @@ const DIRECTORY_VARIABLES = ['PWD', 'OLDPWD'];
 /** A name that ends in `KEY` without saying that the key protects something. Most such keys are identifiers. */
 const ANY_KEY = /(?<!(auth|deploy|encryption|licen[cs]e|master|signing|ssh)_?)key$/i;
 
-/** The secrets in the environment that every real process inherits. */
+/** The secrets in Quorate's own environment, of which real processes inherit a part. */
 export function inheritedSecrets(): SecretMask {
   return secretsOfVariables(Object.entries(process.env));
 }

@@ -58,7 +58,7 @@ export const CLUSTER_KEYWORDS = {
   },
   'inherit-env': {
     about:
-      "The variables of Quorate's environment that real processes get, besides a few such as `PATH`. Without this key, they get all",
+      "The variables of Quorate's environment that real processes get, besides a few such as `PATH`",
     takes: t.list(t.form({ kind: 'variable name', parse: parseVariableName })),
     example: 'inherit-env: [JAVA_HOME]',
   },
@@ -226,5 +226,5 @@ export const HOST_KEYWORDS = {
 /** `inherit-env: true` would otherwise inherit nothing but a variable of that name. */
 function parseVariableName(text: string): string {
   if (/^[A-Za-z_]\w*$/.test(text) && !/^(true|false|yes|no|all|none)$/i.test(text)) return text;
-  throw new ProgramError('list each name in full, or omit the key to inherit all variables');
+  throw new ProgramError('list each name in full');
 }

@@ -3,5 +3,3 @@
 # Runs own-title as real processes. Each name under `programs` is both a role and a command on every host.
 # To test your own service, change the `command`, the `states` and the workload's `operations`.
 
-# The programs get only a few of your variables, such as PATH, and those in this list.
-inherit-env: []

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { project } from '../../plugins/node/support.ts';
 import { quorate } from '../../support/cli.ts';
+import { play } from '../../support/play.ts';
 import { IDLE, logs, ONE, playMember, TWO } from './support.ts';
 
 const TALKS = {
@@ -16,8 +17,12 @@ const INHERITED = { DB_PASSWORD: 'MadeUp4711', PAYMENT_KEY: 'MadeUp4712' };
 const ANY_SECRET = /MadeUp|Generated42/;
 const SHOW_LOG = { host: 's1', run: 'cat /var/log/Member.log', expect: 'nothing' };
 
+function clusterOf(Member: object) {
+  return { plugins: [], 'inherit-env': Object.keys(INHERITED), programs: { Member }, hosts: ONE };
+}
+
 async function runMember(Member: object, timeline: readonly object[], flags: readonly string[]) {
-  const cluster = { plugins: [], programs: { Member }, hosts: ONE };
+  const cluster = clusterOf(Member);
   const folder = project({ 'test.yaml': JSON.stringify({ cluster, timeline }) });
   const ran = await quorate(['run', 'test.yaml', '--allow-commands', ...flags], INHERITED, folder);
   return { ...ran, folder, read: (path: string) => readFileSync(join(folder, path), 'utf8') };
@@ -36,7 +41,8 @@ test('no report has a secret that a process inherits or names', async () => {
 test('checks see a secret, which the report of `play` does not show', async () => {
   for (const [name, value] of Object.entries(INHERITED)) vi.stubEnv(name, value);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const run = await playMember(TALKS, [logs('Up4711'), SHOW_LOG]);
+  const timeline = [logs('Up4711'), SHOW_LOG];
+  const run = await play({ cluster: clusterOf(TALKS), timeline }, { allowCommands: true });
   expect(run.result.failure?.step).toBe('2');
   expect(run.report()).not.toMatch(ANY_SECRET);
 });
@@ -126,7 +132,11 @@ test("no report has a password that a step gives to a program's command", async 
 });
 
 async function updateTranscript(env: Record<string, string>, old: string) {
-  const text = `cluster: { programs: { Show: { command: echo $SHOWN_KEY $DB_PASSWORD $HEAD$TAIL 2.1 } }, hosts: [c1], plugins: [] }
+  const text = `cluster:
+  inherit-env: [SHOWN_KEY, DB_PASSWORD, HEAD, TAIL]
+  programs: { Show: { command: echo $SHOWN_KEY $DB_PASSWORD $HEAD$TAIL 2.1 } }
+  hosts: [c1]
+  plugins: []
 timeline:
   - transcript: |
       root@c1:~# Show

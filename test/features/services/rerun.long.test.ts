@@ -18,6 +18,7 @@ programs:
   Client: { command: node client.js, env: { TENANT: MadeUpTenant } }
   Mark: { command: touch marker }
 hosts: { s1: { roles: Server } }
+inherit-env: [OUTSIDE]
 secrets: [MadeUpTenant, { file: licence.txt }, { env: OUTSIDE }]`,
   'base/bin/start':
     '#!/bin/sh\n# See notes.txt\n. "$(dirname "$0")/lib.sh"; cat rs0 licence.txt; echo $OUTSIDE; test -e logo.png; exec sleep 600',

@@ -38,7 +38,7 @@ test('a Node client that exits at once keeps more output than a usual pipe holds
 });
 
 test.each([
-  [{}, 'app jdk own 1'],
+  [{}, '- - own 1'],
   [{ 'inherit-env': [] }, '- - own 1'],
   [{ 'inherit-env': ['JAVA_HOME'] }, '- jdk own 1'],
 ])('with %j, a process sees "%s"', async (key, seen) => {
@@ -49,6 +49,24 @@ test.each([
   (
     await playCluster({ ...key, programs }, [{ host: 's1', run: 'Client', expect: seen }])
   ).expectPassed();
+});
+
+test('a variable whose name a shell cannot use reaches members, polls, clients and `version`', async () => {
+  const env = { 'store.mode': 'durable', 'store-version': '3.1' };
+  const Member = {
+    command: 'printenv store.mode; exec sleep 600',
+    env,
+    poll: { command: 'printenv store.mode' },
+    states: { up: 'durable' },
+    version: { command: 'printenv store-version' },
+  };
+  const Client = { command: 'printenv store.mode | cat', env };
+  const timeline = [
+    logs('durable'),
+    { host: 's1', run: 'Client', expect: 'durable' },
+    { host: 's1', run: 'env store.mode=typed Client', expect: 'typed' },
+  ];
+  (await playCluster({ programs: { Member, Client } }, timeline)).expectPassed();
 });
 
 test.each([true, 'APP_*'])('`inherit-env: %s` is rejected', async (value) => {
