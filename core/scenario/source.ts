@@ -21,8 +21,10 @@ export interface Corrections {
   readonly settled: readonly string[];
   readonly hasDiskSize: boolean;
   readonly hasRestarts: boolean;
-  /** Omit the daemons that no container starts. */
-  readonly onlyStarted?: boolean;
+  /** The names of the configuration files under `conf`. */
+  readonly confFiles: readonly string[];
+  /** Whether to omit the daemons that no container starts. Undefined if the user does not say. */
+  readonly onlyStarted?: boolean | undefined;
 }
 
 interface HostCorrection {
@@ -93,6 +95,8 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
     value.kind === 'scalar' ? [[key, value.text]] : [],
   );
 
+  const onlyStarted = maps.flatMap((map) => textOf(map, 'only-started') ?? []).at(-1);
+
   return {
     hosts: maps.flatMap(hostCorrections),
     software: { ...Object.fromEntries(releases), ...software },
@@ -101,8 +105,8 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
       .map(({ text }) => text),
     hasDiskSize: fieldsOf('disk').some(({ key }) => key === 'capacity'),
     hasRestarts: maps.some((map) => entryOf(map, 'systemd') ?? entryOf(map, 'restart-policies')),
-    onlyStarted:
-      booleanOf(maps.flatMap((map) => textOf(map, 'only-started') ?? []).at(-1)) === true,
+    confFiles: fieldsOf('conf').map(({ key }) => key),
+    onlyStarted: onlyStarted === undefined ? undefined : booleanOf(onlyStarted),
   };
 }
 

@@ -83,7 +83,6 @@ export function formatProjectFile(imported: ImportedCluster): string {
     ),
     commentLine(`\`npx quorate explain ${CLUSTER_FILE}\` shows the result.`),
     `source: ${flowYaml(relativeReference(into, resolve(path)))}\n`,
-    imported.pods.size > 0 ? onlyStartedText() : '',
     formatRestartTimes(unmeasuredRoles(imported)),
     commentLine(
       'A host takes `rack`, `site`, `ip` and `daemons`, or is `removed`. An empty entry changes nothing.',
@@ -91,12 +90,6 @@ export function formatProjectFile(imported: ImportedCluster): string {
     `hosts:\n${indented(entries.join(''))}`,
     settledText(assumed),
   ].join('');
-}
-
-function onlyStartedText(): string {
-  const explanation =
-    'Remove this line if the files describe daemons that run outside the containers.';
-  return `${commentLine(explanation)}only-started: true\n`;
 }
 
 /** The section is commented out, since only the user can settle an assumption. */

@@ -15,7 +15,7 @@ export const NO_CORRECTIONS: Corrections = {
   settled: [],
   hasDiskSize: false,
   hasRestarts: false,
-  onlyStarted: true,
+  confFiles: [],
 };
 
 export function correctHosts(

@@ -5,6 +5,7 @@
 
 import { resolve } from 'node:path';
 import { compact, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { findNamed } from '../../core/plugin/cluster-plan.ts';
 import { type Assumption, outside, stated } from '../../core/plugin/declarations/assumption.ts';
 import { runningProducts } from '../../core/plugin/declarations/releases.ts';
 import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
@@ -85,13 +86,34 @@ export async function importCluster(
   path: string,
   options: ImportOptions = {},
 ): Promise<ImportedCluster | ImportProblems> {
+  const { corrections = NO_CORRECTIONS } = options;
+  const imported = await importSource(path, options, corrections.onlyStarted ?? true);
+  if ('problems' in imported || corrections.onlyStarted !== undefined) return imported;
+
+  // A project that corrects a daemon which no container starts shows that it runs elsewhere.
+  const unmatchedCount = countUnmatched(corrections, imported);
+  if (unmatchedCount === 0 || imported.pods.size === 0) return imported;
+
+  const whole = await importSource(path, options, false);
+  const isMeant = !('problems' in whole) && countUnmatched(corrections, whole) < unmatchedCount;
+  return isMeant ? whole : imported;
+}
+
+/** Counts the hosts and configuration files that the corrections name, and the import lacks. */
+function countUnmatched({ hosts, confFiles }: Corrections, { plan }: ImportedCluster): number {
+  const hasFile = (name: string) => plan.hosts.some(({ conf }) => Object.hasOwn(conf, name));
+  const unmatchedHosts = hosts.filter(({ name }) => !findNamed(plan.hosts, name));
+  return unmatchedHosts.length + confFiles.filter((name) => !hasFile(name)).length;
+}
+
+async function importSource(
+  path: string,
+  options: ImportOptions,
+  onlyStarted: boolean,
+): Promise<ImportedCluster | ImportProblems> {
   const addresses = isUrl(path) ? parseAddresses(path) : undefined;
-  const { edited, corrections = NO_CORRECTIONS } = options;
-  const input = new ImportInput(
-    addresses?.map(formatAddress).join(',') ?? path,
-    edited,
-    corrections,
-  );
+  const location = addresses?.map(formatAddress).join(',') ?? path;
+  const input = new ImportInput(location, options.edited, { onlyStarted });
   const systems = await PluginCatalog.load();
   let reading: SourceContents | undefined;
   try {

@@ -156,7 +156,7 @@ async function readPlainSource(
   software: Versions = {},
   options: ReadOptions,
 ): ReadResult {
-  const corrections = { ...NO_CORRECTIONS, software, onlyStarted: options.onlyStarted ?? true };
+  const corrections = { ...NO_CORRECTIONS, software, onlyStarted: options.onlyStarted };
   const imported = await importCluster(path, { ...options, corrections });
   if ('problems' in imported) return imported;
 

@@ -159,9 +159,9 @@ export const CLUSTER_KEYWORDS = {
   },
   'only-started': {
     about:
-      'Whether to omit the daemons that no container of `source` starts. Otherwise those that its files name are assumed to run elsewhere',
+      '`false` keeps the daemons that the files of `source` name, but no container starts. They are assumed to run elsewhere',
     takes: t.bool(),
-    example: 'only-started: true',
+    example: 'only-started: false',
   },
   'stand-ins': {
     about:

@@ -99,8 +99,12 @@ test('YARN stays if a script starts it, whichever host its file names', async ()
 });
 
 test.each([
-  ['', true],
-  ['only-started: true', false],
+  ['', false],
+  ['only-started: false', true],
+  ['hosts: { old: { rack: r1 } }', true],
+  ['conf: { yarn-site.xml: { yarn.acl.enable: true } }', true],
+  ['hosts: { extra: { daemons: [DataNode] } }', false],
+  ['only-started: true\nhosts: { old: {} }', false],
 ])('a project with %j has the daemons that run elsewhere: %s', async (line, hasThem) => {
   const folder = folderWith({
     ...compose(yarnOn('old')),
