@@ -71,14 +71,14 @@ const KEYS = {
     shape: 'flag',
     decides: false,
     about:
-      'Whether `play` [applies these settings](docs/testing.md#the-projects-settings) to scenario files',
+      '`false` keeps `play` from [applying these settings](docs/testing.md#the-projects-settings) to scenario files',
   },
   bail: { shape: 'flag', decides: false, about: 'Stop after the first scenario that fails' },
   retryStalled: {
     shape: 'number',
     decides: false,
     about:
-      'How often to repeat a run with real processes whose verdict [a stall](docs/reference/services.md#stalls) could have changed',
+      'How often to repeat a run with real processes whose verdict [a stall](docs/reference/services.md#stalls) could have changed. The default is 2',
   },
   timeout: { shape: 'duration', decides: false, about: 'The wall-clock time limit per scenario' },
   maxTime: { shape: 'duration', decides: true, about: 'The virtual time limit per scenario' },

@@ -3,7 +3,6 @@
 import { booleanOf } from '../../core/base/util/booleans.ts';
 import { type DecidingSettings, NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
 import { hasConfig } from './find.ts';
-import { CONFIG_KEYS, type DecidingKey } from './keys.ts';
 
 export interface ProjectSettings {
   readonly settings: DecidingSettings;
@@ -30,29 +29,20 @@ export async function loadProjectSettings(
 }
 
 /**
- * For `play`, which read no configuration up to 0.1.7. Tests of that time may rely on it, so a project has to ask with
- * `applyToPlay`. `ignored` is its file if that has settings, and does not say whether to apply them.
- * @throws ConfigProblems, only if the project has asked
+ * Returns the settings of the nearest configuration file, unless it has `applyToPlay: false`.
+ * @throws QuorateError with a code `config/…`; ConfigProblems
  */
-export async function loadSettingsForPlay(
-  directory: string,
-): Promise<{ readonly settings: DecidingSettings; readonly ignored?: string }> {
-  const settings = NO_SETTINGS;
-  if (!hasConfig(directory)) return { settings };
+export async function loadSettingsForPlay(directory: string): Promise<DecidingSettings> {
+  if (!hasConfig(directory)) return NO_SETTINGS;
 
   const [{ loadConfig }, { readSettings }] = await Promise.all([
     import('./load.ts'),
     import('./settings.ts'),
   ]);
-  const config = await loadConfig(undefined, directory).catch(() => null);
-  if (config === null) return { settings, ignored: 'the configuration file, which cannot be read' };
-  if (!config) return { settings };
+  const config = await loadConfig(undefined, directory);
+  if (!config) return NO_SETTINGS;
 
-  const { entries } = config.root;
-  const applyToPlay = entries.find(({ key }) => key === 'applyToPlay')?.value;
-  if (applyToPlay?.kind === 'scalar' && booleanOf(applyToPlay.text) === false) return { settings };
-  if (applyToPlay) return { settings: readSettings(config) };
-
-  const hasDecidingKey = entries.some(({ key }) => CONFIG_KEYS[key as DecidingKey]?.decides);
-  return hasDecidingKey ? { settings, ignored: config.file } : { settings };
+  const applyToPlay = config.root.entries.find(({ key }) => key === 'applyToPlay')?.value;
+  const isDeclined = applyToPlay?.kind === 'scalar' && booleanOf(applyToPlay.text) === false;
+  return isDeclined ? NO_SETTINGS : readSettings(config);
 }

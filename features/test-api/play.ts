@@ -69,8 +69,8 @@ export interface PlayOptions<P extends readonly GivenPlugin[] = readonly []> ext
   readonly strictLevel?: number;
   /**
    * The project's configuration file: its path, `true` for the nearest one from `folder`, or `false` for none. Other
-   * options override it. Default: the project's `applyToPlay` for a file that `quorate run` would run in the same way;
-   * `false` for a scenario that is written in the test, or that gets its `cluster` or `plugins` from it.
+   * options override it. Default: the nearest one, unless it has `applyToPlay: false`. For a scenario that is written in
+   * the test, or that gets its `cluster` or `plugins` from it, the default is `false`.
    */
   readonly config?: string | boolean;
   /** Lets [programs with a `command`](docs/services.md) run as real processes on this machine. */

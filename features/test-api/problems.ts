@@ -90,8 +90,7 @@ export function noteSharedMemory(
   return [OBJECT_NOTE];
 }
 
-export function warnOnce(text: string, code?: string): void {
-  if (!emitted.has(text))
-    process.emitWarning(text, { type: 'QuorateWarning', ...(code && { code }) });
+function warnOnce(text: string, code: string): void {
+  if (!emitted.has(text)) process.emitWarning(text, { type: 'QuorateWarning', code });
   emitted.add(text);
 }

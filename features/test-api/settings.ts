@@ -7,7 +7,7 @@ import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts'
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import { ConfigProblems } from '../config/problems.ts';
 import { loadProjectSettings, loadSettingsForPlay } from '../config/project-settings.ts';
-import { invalidScenarioError, warnOnce } from './problems.ts';
+import { invalidScenarioError } from './problems.ts';
 
 interface DecidingOptions {
   readonly seed?: number;
@@ -46,13 +46,8 @@ async function projectSettings(
   config: string | boolean | undefined,
   directory: string,
 ): Promise<DecidingSettings> {
-  if (config !== undefined) return (await loadProjectSettings(config, directory)).settings;
-  const { settings, ignored } = await loadSettingsForPlay(directory);
-  if (ignored !== undefined)
-    warnOnce(
-      `\`play\` ignores the settings in ${ignored}, so its verdict may differ from that of \`quorate run\`. Set \`applyToPlay\` there to \`true\` or \`false\`.`,
-    );
-  return settings;
+  if (config === undefined) return loadSettingsForPlay(directory);
+  return (await loadProjectSettings(config, directory)).settings;
 }
 
 /** @throws RangeError if the text is neither a duration nor a range */

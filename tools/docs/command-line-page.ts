@@ -153,7 +153,7 @@ These keys can change the verdict or the trace of a simulated run: ${codeList(de
 | \`run\`, also with \`--watch\` or \`--why\` | all of them |
 | \`ui\`, and a site that it exports | all of them, except in an exercise |
 | a rerun in an HTML report, and \`merge-reports\` | those with which the runs were made, including flags |
-| \`play\` and \`playAll\` | all of them, [with \`applyToPlay\`](../testing.md#the-projects-settings) |
+| \`play\` and \`playAll\` | all of them, [for scenario files](../testing.md#the-projects-settings) |
 | \`shell\` | \`seed\`, \`uptime\` and \`software\` |
 | \`serve\` | \`seed\`, \`software\` and, for a timeline, \`strict\` |
 | \`grade\` | none, so that an exercise is the same for students who do not have the project |

@@ -165,7 +165,7 @@ export const addRun: AddCommand = (program, lazy) =>
     .addOption(
       optionWithEnv(
         '--retry-stalled <n>',
-        'repeat a run with real processes up to n times if a stall of this machine could have changed its verdict',
+        'repeat a run with real processes up to n times if a stall of this machine could have changed its verdict (default: 2)',
         readRetries,
       ),
     )

@@ -12,6 +12,9 @@ import type { AppliedConfig } from '../command.ts';
 import type { RunSettings } from './settings.ts';
 import { toFlagName } from './settings.ts';
 
+/** These keys do not affect `run`. */
+const KEYS_OF_OTHERS = ['outOfScope', 'applyToPlay'];
+
 export function printConfig(
   paths: readonly string[],
   flags: RunFlags,
@@ -21,7 +24,8 @@ export function printConfig(
 ): number {
   const output = new CommandOutput(flags.color);
   const keys = Object.entries(CONFIG_KEYS).filter(
-    ([key, { shape, isUnlisted }]) => !isMapShape(shape) && !isUnlisted && key !== 'outOfScope',
+    ([key, { shape, isUnlisted }]) =>
+      !isMapShape(shape) && !isUnlisted && !KEYS_OF_OTHERS.includes(key),
   );
   const rows = keys.map(([key, { option }]) => {
     if (option === undefined) {
@@ -83,7 +87,7 @@ function formatValue(flag: keyof RunFlags, flags: RunFlags, settings: RunSetting
     case 'color':
       return String(flags.color ?? 'if on a terminal');
     case 'retryStalled':
-      return String(flags.retryStalled ?? 0);
+      return String(settings.stallRetries);
     default:
       return String(flags[flag] ?? false);
   }

@@ -11,6 +11,8 @@ import { defaultJobs } from '../../../features/run/pool/default-jobs.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 
+const DEFAULT_STALL_RETRIES = 2;
+
 export interface RunSettings {
   readonly seed: number | undefined;
   /** The seeds from `--seeds` or `--seed`. If undefined, each scenario uses its own seed. */
@@ -61,7 +63,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
     jobs: jobsFromFlags(flags),
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
     bail: flags.bail ?? false,
-    stallRetries: flags.retryStalled ?? 0,
+    stallRetries: flags.retryStalled ?? DEFAULT_STALL_RETRIES,
     isStrict,
     traceFile: trace,
     keepLogs: flags.keepLogs,

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { definePlugin } from '../../../core/plugin/index.ts';
 import { type PlayOptions, play } from '../../../features/test-api/index.ts';
 import { tempProject } from '../../support/temp-project.ts';
@@ -12,8 +12,7 @@ import { tempProject } from '../../support/temp-project.ts';
 /** It checks nothing, which only a scenario that is written inside a test may do. */
 const TIMELINE = 'timeline: [{ wait: 1s }]\n';
 const SCENARIO = `cluster: { hosts: [m1] }\n${TIMELINE}`;
-const SETTINGS = 'strict: false\nuptime: 7s\nseed: 5\n';
-const CONFIG = `${SETTINGS}applyToPlay: true\n`;
+const CONFIG = 'strict: false\nuptime: 7s\nseed: 5\n';
 
 const APPLIED = { passed: true, uptimeMs: 7_000, seed: 5 };
 const IGNORED = { passed: false, uptimeMs: undefined, seed: 1 };
@@ -51,20 +50,16 @@ test.each<[string, string, PlayOptions<readonly (typeof extra)[]>, object]>([
   expect({ passed, uptimeMs, seed }).toEqual(expected);
 });
 
-test.each([
-  ['does not ask for it', SETTINGS, 1],
-  ['has a misspelt key', `${SETTINGS}uptme: 4s\n`, 1],
-  ['has a syntax error', 'seed: [', 1],
-  ['declines', `${SETTINGS}applyToPlay: false\n`, 0],
-  ['declines in capitals', `${SETTINGS}applyToPlay: FALSE\n`, 0],
-  ['has no such settings', 'color: false\n', 0],
-])('a project that %s gives `play` no settings', async (_, config, warnings) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+test.each(['false', 'FALSE'])('`applyToPlay: %s` gives `play` no settings', async (value) => {
+  const config = `${CONFIG}applyToPlay: ${value}\n`;
   const { root } = tempProject({ 'quorate.config.yaml': config, 's.yaml': SCENARIO });
   const { passed, uptimeMs, seed } = (await play('s.yaml', { folder: root })).result;
   expect({ passed, uptimeMs, seed }).toEqual(IGNORED);
-  expect(warn).toHaveBeenCalledTimes(warnings);
+});
+
+test('a configuration file with a syntax error is rejected', async () => {
+  const { root } = tempProject({ 'quorate.config.yaml': 'seed: [', 's.yaml': SCENARIO });
+  await expect(play('s.yaml', { folder: root })).rejects.toThrow('quorate.config.yaml');
 });
 
 test("a configuration and a scenario may have YAML's other spellings of a boolean", async () => {
@@ -91,7 +86,7 @@ test.each([
 ])('an edit of %s takes effect in the same process', async (name, start) => {
   const { root, write } = tempProject({ 's.yaml': SCENARIO });
   for (const seed of [3, 4]) {
-    write(name, `${start} { applyToPlay: true, seed: ${seed} };`);
+    write(name, `${start} { seed: ${seed} };`);
     expect((await play('s.yaml', { folder: root })).seed).toBe(seed);
   }
 });

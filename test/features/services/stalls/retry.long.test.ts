@@ -21,16 +21,17 @@ function stallingProject() {
 
 const RUN = ['run', 'test.yaml', '--allow-commands'];
 
-test('the verdict is UNKNOWN, and names the check, the stall and the remedy', async () => {
-  const { code, stdout } = await start(RUN, {}, stallingProject().root).ended;
+test('without retries, the verdict is UNKNOWN, and names the check, the stall and the remedy', async () => {
+  const { root, write } = stallingProject();
+  write('quorate.config.yaml', 'retryStalled: 0');
+
+  const { code, stdout } = await start(RUN, {}, root).ended;
   expect(code).toBe(1);
   expect(stdout).toMatch(/UNKNOWN.*Stall.*this machine stalled for .*--retry-stalled N/s);
 });
 
-test('`retryStalled` repeats the run, and keeps the logs of both attempts', async () => {
-  const { root, read, write } = stallingProject();
-  write('quorate.config.yaml', 'retryStalled: 5');
-
+test('the run is repeated, and the logs of both attempts are kept', async () => {
+  const { root, read } = stallingProject();
   const { code, stdout } = await start([...RUN, '--keep-logs', 'logs'], {}, root).ended;
   expect(code, stdout).toBe(0);
   expect(stdout).toMatch(/attempt 1 of .* `logs\/test`/);
