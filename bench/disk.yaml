@@ -3,7 +3,6 @@
 name: throughput
 matrix: { isolated: [false, true], fsync: [0ms, 2ms] }
 cluster:
-  network: { isolated: true }
   disk: { isolated: "${{ matrix.isolated }}", fsync: "${{ matrix.fsync }}" }
   programs:
     Postgres:

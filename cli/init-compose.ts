@@ -4,7 +4,6 @@ import { relative, resolve } from 'node:path';
 import { Document, isMap, isSeq, parse, visit } from 'yaml';
 import { sh } from '../core/plugin/values/shell-words.ts';
 import { CLUSTER_FILE, type ImportProblems } from '../features/import/index.ts';
-import { findDiskObstacle } from '../features/real/disk/requirements.ts';
 import { type ConvertedProject, convertCompose } from '../features/services/compose/convert.ts';
 import { describeRemarks } from '../features/services/compose/remarks.ts';
 import { faultSteps, recoverySteps } from '../features/services/compose/scenarios.ts';
@@ -12,7 +11,6 @@ import { hostNames } from '../features/services/compose/service.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import type { Style } from '../report/text/style.ts';
 import {
-  diskSection,
   type Prerequisites,
   prerequisitesOf,
   starterCluster,
@@ -24,8 +22,6 @@ import { type Replacement, relativeToCwd, templateFiles } from './scaffold.ts';
 export { runsHadoop } from '../features/services/compose/convert.ts';
 
 const MAX_FLOW_LENGTH = 90;
-const SYNCED_NOTE =
-  'The power failure in writes.yaml is `synced`. Remove that once the cluster has an isolated disk.';
 const WRITES_SCENARIO = 'writes.yaml';
 
 interface ComposeProject {
@@ -45,15 +41,13 @@ export async function composeProject(
   if ('problems' in converted) return converted;
 
   const { cluster, members, loaded, clientHost } = converted;
-  const isSynced = findDiskObstacle() !== undefined;
   const memberHosts = hostNames(members.flatMap(({ services }) => services));
   const replacements: Replacement[] = [
     ...common,
     [/\bown-title\b/g, 'the images'],
-    [/\bown-loss\b/g, isSynced ? 'power, but keep their unsynced data' : 'power'],
     [/\bown-client\b/g, clientHost],
     [/\bown-member\b/g, members[0]!.name],
-    [/\bown-members\b/g, `[${memberHosts.join(', ')}]${isSynced ? ', synced: true' : ''}`],
+    [/\bown-members\b/g, `[${memberHosts.join(', ')}]`],
   ];
   const files = new Map(
     ['project', 'real-service/project', 'compose/project'].flatMap((name) => [
@@ -64,7 +58,7 @@ export async function composeProject(
   const append = (file: string, ...texts: string[]) =>
     files.set(file, files.get(file) + texts.join(''));
 
-  append(CLUSTER_FILE, diskSection(), formatData(cluster));
+  append(CLUSTER_FILE, formatData(cluster));
   append('healthy.yaml', formatData({ steps: recoverySteps(converted) }));
   append('first.yaml', formatData({ timeline: faultSteps(converted) }));
   append('first.yaml', parts.get(loaded ? 'with-workload.txt' : 'without-workload.txt')!);
@@ -76,7 +70,6 @@ export async function composeProject(
 
   const images = converted.images.join(', ');
   const notes = [`Quorate pulls and builds nothing. The test needs these images: ${images}.`];
-  if (isSynced && loaded) notes.push(SYNCED_NOTE);
   return { files, converted, prerequisites: prerequisitesOf({ packages: [], notes }) };
 }
 

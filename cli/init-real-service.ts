@@ -63,7 +63,6 @@ export const REAL_RUN_COMMAND = 'npx quorate run --allow-commands --keep-logs lo
 
 const NAMESPACE_NOTE =
   'On Ubuntu 24.04 or later, allow user namespaces first: `sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`. This lifts a protection for all users until the next boot.';
-const DISK_SETTING = 'disk: { isolated: true }';
 export const WORKFLOW_FILE = '.github/workflows/quorate.yml';
 const LINE_WIDTH = 116;
 
@@ -87,19 +86,12 @@ export function prerequisitesOf({
   };
 }
 
-/** Says why power failures lose no data in a project that is created on this machine, if that is so. */
+/** Says why a scenario with a power failure will not start on this machine, if that is so. */
 export function diskNotes(obstacle = findDiskObstacle()): string[] {
   if (!obstacle) return [];
   return [
-    `A power failure will lose no unsynced data, because ${obstacle.why}. ${obstacle.remedy} Then uncomment \`disk\` in ${CLUSTER_FILE}.`,
+    `A scenario with a power failure will not start, because ${obstacle.why}. ${obstacle.remedy} Or add \`synced: true\` to the fault, which then loses no data.`,
   ];
-}
-
-/** Turns the isolated disk on where it works, since a cluster that asks for one does not run without it. */
-export function diskSection(obstacle = findDiskObstacle()): string {
-  const comment =
-    '# Each host gets a disk that loses unsynced data at a `power-off`. It needs /dev/fuse.';
-  return `${comment}\n${obstacle ? '# ' : ''}${DISK_SETTING}\n`;
 }
 
 /** The template is an overlay on that of a simulated project. */
@@ -119,7 +111,7 @@ export function realServiceFiles(
   ]);
 
   const parts = templateFiles(`real-service/${service.name}`, []);
-  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}${starterCluster(service)}${diskSection()}`);
+  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}${starterCluster(service)}`);
   files.set('first.yaml', files.get('first.yaml') + parts.get('first.yaml')!);
   files.set(
     WORKFLOW_FILE,
@@ -131,7 +123,7 @@ export function realServiceFiles(
   return files;
 }
 
-/** The text of the service's cluster file, without a header and a disk. */
+/** The text of the service's cluster file, without a header. */
 export function starterCluster(service: Pick<RealService, 'name'>): string {
   const patch = templateFiles(`real-service/${service.name}`, []).get('cluster-patch.yaml');
   return patched(readExample(service, CLUSTER_FILE), patch);

@@ -72,6 +72,8 @@ export interface ClusterModel extends ClusterPlan {
     readonly writeBack?: WriteBack;
     /** Set if the real processes of each host have a disk of their own. */
     readonly isolated?: true;
+    /** Set if `isolated` is only the default. A run then has those disks only if one of its faults needs them. */
+    readonly isOnDemand?: true;
     /** For isolated disks. Undefined if the cluster does not set it. */
     readonly fileSystem?: FileSystemRules;
     /** Set if the real service makes its data durable with `sync` or `syncfs`, which an isolated disk cannot see. */

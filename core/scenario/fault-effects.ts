@@ -1,7 +1,7 @@
 /**
  * The effects of a fault that a real process may not feel.
  *
- * A real process is a program with a `command`, which has the machine's clock, and by default its disk. This file
+ * A real process is a program with a `command`, which has the machine's clock, and may have its disk. This file
  * only lists what a fault changes; real-members.ts decides which of those changes miss such a process.
  */
 

@@ -2,8 +2,8 @@
  * The programs that are real processes, and the faults that cannot reach them.
  *
  * A "member" is a real process in an otherwise simulated cluster: a program with a `command`. It uses the machine's
- * clock, and its disk too unless `disk.isolated` is set. Traffic between members bypasses the simulated network, unless
- * `network.isolated` is set.
+ * clock, and its disk too in a run without isolated disks. With `network: { isolated: false }`, traffic between members
+ * bypasses the simulated network.
  */
 
 import { QuorateError } from '../base/errors/quorate-error.ts';

@@ -10,6 +10,7 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
+import { withDisksOnDemand } from './disk/demand.ts';
 import type { MemberPowerCut } from './disk/member-disks.ts';
 import { scanNamedFiles } from './file-secrets.ts';
 import { ClusterImages } from './image/cluster-images.ts';
@@ -67,13 +68,14 @@ export default async function runMasked(
 
 /** @throws QuorateError services/windows, services/keeper-ended, services/endless-output, real/no-disk, real/disk-lost */
 export async function runWithCommands(
-  scenario: ScenarioModel,
+  written: ScenarioModel,
   options: RunOptions,
   keptOutput?: KeptOutput,
   optionalSteps?: readonly string[],
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
+  const scenario = withDisksOnDemand(written);
   const versions = await checkVersions(scenario.cluster);
   const images = await ClusterImages.load(scenario.cluster);
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []), images);

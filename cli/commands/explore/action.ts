@@ -221,7 +221,7 @@ function hasRealProcesses(loaded: LoadedFiles): boolean {
   return commandsOf(loaded).length > 0;
 }
 
-/** Also unpacks the images of commands that may run. */
+/** If the commands may run, it also checks that this machine can isolate them, and unpacks their images. */
 async function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Promise<Problem[]> {
   const [program] = commandsOf(loaded);
   if (!program) return [];
@@ -229,7 +229,13 @@ async function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Promis
   if (flags.verifyDeterminism)
     return [problem('services/unsupported', { name, what: '`--verify-determinism`' }, command.at)];
   if (!mayRunCommands(flags)) return [problem('services/not-allowed', { name }, command.at)];
-  return prepareImages([...loaded.registries.keys()]);
+
+  const { checkIsolationOfStorms } = await import('../../check-isolation.ts');
+  const clusters = [...loaded.registries.keys()];
+  const cluster = clusters.find((candidate) => commandPrograms(candidate).length > 0)!;
+  const nemeses = loaded.scenarios.map(({ nemesis }) => nemesis);
+  const obstacles = await checkIsolationOfStorms(cluster, nemeses);
+  return obstacles.length > 0 ? obstacles : prepareImages(clusters);
 }
 
 function defaultRuns(loaded: LoadedFiles): number {

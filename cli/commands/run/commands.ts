@@ -26,11 +26,17 @@ export function checkCommands(selection: Selection, flags: RunFlags): Selection 
   };
 }
 
-/** Unpacks the images of the selected runs. If one cannot be used, nothing runs. */
-export async function withImages(selection: Selection): Promise<Selection> {
-  const scenarios = selection.runs.map(({ scenario }) => scenario);
-  const clusters = scenarios.flatMap(({ skip, cluster }) => (skip === undefined ? cluster : []));
-  const problems = await prepareImages(clusters);
+/** Checks that this machine can isolate the selected runs, and unpacks their images. If either fails, nothing runs. */
+export async function prepareCommands(selection: Selection): Promise<Selection> {
+  const scenarios = selection.runs
+    .map(({ scenario }) => scenario)
+    .filter(({ skip, cluster }) => skip === undefined && commandPrograms(cluster).length > 0);
+  if (scenarios.length === 0) return selection;
+
+  const { checkIsolationOfRuns } = await import('../../check-isolation.ts');
+  const obstacles = await checkIsolationOfRuns(scenarios);
+  const clusters = scenarios.map(({ cluster }) => cluster);
+  const problems = obstacles.length > 0 ? obstacles : await prepareImages(clusters);
   if (problems.length === 0) return selection;
   return { ...selection, runs: [], problems: [...selection.problems, ...problems] };
 }

@@ -7,7 +7,7 @@ import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { allowEmptySelection, type Selection } from '../../selection/selection.ts';
 import type { AppliedConfig } from '../command.ts';
-import { checkCommands, checkKeepLogs, withImages } from './commands.ts';
+import { checkCommands, checkKeepLogs, prepareCommands } from './commands.ts';
 import type { Invocation } from './invocation.ts';
 import { selectShard } from './shard.ts';
 import { AffectedRuns, codeFilesOf } from './watch/affected.ts';
@@ -30,7 +30,7 @@ export async function planRuns(invocation: Invocation): Promise<RunPlan> {
   checkKeepLogs(invocation.selection, flags);
 
   const affected = round && new AffectedRuns(narrowed, round.state);
-  const selected = await withImages(checkCommands(affected?.selection ?? narrowed, flags));
+  const selected = await prepareCommands(checkCommands(affected?.selection ?? narrowed, flags));
   const prepared =
     settings.executor === 'real'
       ? await (await import('./real.ts')).prepareRealSelection(selected, flags)

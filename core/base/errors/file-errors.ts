@@ -181,7 +181,7 @@ export const FILE_ERRORS = {
   },
   'cluster/image-without-isolation': {
     message: 'a program from an image needs an isolated network',
-    hint: 'Add `network: { isolated: true }` to the cluster.',
+    hint: 'Remove `isolated: false` from `network`.',
   },
   'cluster/no-such-cwd': {
     message: '`{path}` is not a directory',
@@ -194,7 +194,7 @@ export const FILE_ERRORS = {
   'cluster/real-host-fault': {
     message:
       "the fault `{fault}` cannot affect the real process on {host}, which uses your machine's disk and clock",
-    hint: 'For a `disk` fault, add `disk: { isolated: true }` to the cluster. Inject a `clock` fault on a host whose roles are all simulated.',
+    hint: 'For a `disk` fault, remove `isolated: false` from `disk`. Inject a `clock` fault on a host whose roles are all simulated.',
   },
   'cluster/real-disk-directory': {
     message:
@@ -204,15 +204,15 @@ export const FILE_ERRORS = {
   'cluster/member-traffic': {
     message:
       'the fault `{fault}` would affect only traffic between real processes, which does not pass through Quorate',
-    hint: 'Add `network: { isolated: true }` to the cluster. See docs/services.md.',
+    hint: 'Remove `isolated: false` from `network`. See docs/services.md.',
   },
   'cluster/service-disk-option': {
     message: '`{key}` applies only to the isolated disks of a real service',
-    hint: 'If a program has a `command`, add `isolated: true` under `disk`. Otherwise remove the key.',
+    hint: 'If a program has a `command`, remove `isolated: false` from `disk`. Otherwise remove the key.',
   },
   'cluster/simulated-link-option': {
     message: '`{key}` would not apply to the real traffic of an isolated network',
-    hint: 'Remove it. To slow down a link, inject the fault `delay`.',
+    hint: 'Remove it, and inject the fault `delay` to slow down a link. If only simulated traffic matters, add `isolated: false` instead.',
   },
   'cluster/unknown-model': {
     message: 'there is no model `{name}`',

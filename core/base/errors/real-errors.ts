@@ -33,7 +33,7 @@ export const REAL_ERRORS = {
   },
   'real/no-disk': {
     message: 'cannot give each host its own disk: {why}',
-    hint: '{remedy} See docs/reference/disks.md.',
+    hint: '{remedy} Or test without losing unsynced data: add `synced: true` to each power failure, and remove any `disk` fault and `disk` section. For `explore`, set `disk: { isolated: false }`. See docs/reference/disks.md.',
   },
   'real/disk-lost': {
     message: 'the process that serves the isolated disks has ended: {why}',

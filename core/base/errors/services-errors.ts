@@ -58,7 +58,7 @@ export const SERVICES_ERRORS = {
   },
   'services/no-isolation': {
     message: 'cannot give each host its own network: {why}',
-    hint: '{remedy} See docs/services.md.',
+    hint: "{remedy} Or set `network: { isolated: false }`: the programs then share this machine's network with your other servers, and no fault affects the traffic between them. See docs/services.md.",
   },
   'services/no-delay': {
     message: 'cannot `delay` real traffic on this machine: {why}',

@@ -11,7 +11,7 @@ export const memberTraffic: Rule = {
   effect: 'doubts',
   message:
     'it does not affect traffic between real processes, so the one on {host} still reaches the others',
-  hint: 'Add `network: { isolated: true }` to the cluster. If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
+  hint: 'Remove `isolated: false` from `network`. If only ZooKeeper traffic matters, write `between: [{host}, each QuorumPeerMain]`.',
   judge: {
     'effect-missed': (missed) =>
       isAboutTraffic(missed) && {
@@ -36,7 +36,7 @@ export function examples(): Example[] {
     {
       shows: 'a name still resolves for a process that a step has started',
       observation: { ...missed, effect: 'names' },
-      gives: { says: 'isolated: true' },
+      gives: { says: 'isolated: false' },
     },
     {
       shows: "a fault of the clock is another rule's",

@@ -21,7 +21,7 @@ declare module '../../base/observation.ts' {
 }
 
 const NOT_AFFECTED = msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`;
-const ISOLATE_DISK = msg`[add-synced] Add \`disk: { isolated: true }\` to the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`;
+const ISOLATE_DISK = msg`[add-synced] Set \`disk: { isolated: true }\` in the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`;
 
 export const realDisk: Rule = {
   code: 'check/real-disk',

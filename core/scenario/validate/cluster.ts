@@ -76,9 +76,10 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const name = nameEntry?.value.kind === 'scalar' ? nameEntry.value.text : source.fallbackName;
   if (hosts.length === 0 || !network || !disk || !limits) return undefined;
 
-  if (network.isolated) rejectSimulatedLinkOptions(root, reporter);
   const hasRealProgram = source.programs.some(({ command }) => command !== undefined);
-  if (!disk.isolated || !hasRealProgram) rejectServiceDiskOptions(root, reporter);
+  const isNetworkIsolated = network.isolated ?? hasRealProgram;
+  if (isNetworkIsolated) rejectSimulatedLinkOptions(root, reporter);
+  if (disk.isolated === false || !hasRealProgram) rejectServiceDiskOptions(root, reporter);
   const siteLatencies = readSiteLatencies(root, network, planned, reporter);
   const tunedBy = filesWithKeys(source.origins).find(isClusterName);
 
@@ -102,9 +103,9 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
       jitter: network.jitter,
       bytesPerSecond: network.bandwidth,
       unreachable: network.unreachable,
-      ...(network.isolated && { isolated: true }),
+      ...(isNetworkIsolated && { isolated: true }),
     },
-    disk: diskModelOf(disk),
+    disk: diskModelOf(disk, root, { hasRealProgram }),
     ...systemd,
     ...restartPolicies,
     epochMs,

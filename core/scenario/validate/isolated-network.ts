@@ -1,4 +1,4 @@
-/** What `network: { isolated: true }` means for the rest of a cluster file. */
+/** What an isolated network means for the rest of a cluster file. */
 
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode } from '../../plugin/values/source.ts';
@@ -9,13 +9,13 @@ import { entryOf } from './shape.ts';
 const SIMULATED_LINK_OPTIONS = ['latency', 'site-latency', 'site-pairs', 'jitter', 'bandwidth'];
 
 /**
- * Reads `network.isolated` early, since programs are parsed before `network`. An invalid value counts as true here, and
- * is reported later.
+ * Reads `network.isolated` early for a real program, since programs are parsed before `network`. An invalid value counts
+ * as true here, and is reported later.
  */
 export function mayBeIsolated(cluster: MapNode): boolean {
   const entry = networkEntries(cluster).find(({ key }) => key === 'isolated');
   const silent = plainContext({ problem: () => {} });
-  return entry !== undefined && NETWORK_OPTIONS.isolated.read(entry.value, silent) !== false;
+  return entry === undefined || NETWORK_OPTIONS.isolated.read(entry.value, silent) !== false;
 }
 
 export function rejectSimulatedLinkOptions(cluster: MapNode, reporter: ProblemSink): void {

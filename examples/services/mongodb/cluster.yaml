@@ -1,4 +1,3 @@
-network: { isolated: true }
 programs:
   Mongod:
     command: mongod --replSet rs --bind_ip_all --dbpath ${{ data }} --nounixsocket --wiredTigerCacheSizeGB 0.25

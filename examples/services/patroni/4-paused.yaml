@@ -12,7 +12,7 @@ cluster:
           #!/bin/sh
           sql="CREATE TABLE IF NOT EXISTS log (at timestamp); INSERT INTO log VALUES (now())"
           while sleep 0.5; do
-            psql -X -h ${{ dir }} -p ${{ port.postgres }} -U postgres -c "$sql" 2>/dev/null
+            psql -X -h ${{ dir }} -U postgres -c "$sql" 2>/dev/null
           done
       exclusive: { primary: INSERT 0 1 }
 timeline:

@@ -7,14 +7,7 @@ matrix:
     - { name: asynchronous, synchronous: false, standby: async }
 cluster:
   extends: ./cluster.yaml
-  network: { isolated: true }
   programs:
-    Patroni:
-      env:
-        PATRONI_RESTAPI_LISTEN: 0.0.0.0:8008
-        PATRONI_RESTAPI_CONNECT_ADDRESS: ${{ host }}:8008
-        PATRONI_POSTGRESQL_LISTEN: 0.0.0.0:5432
-        PATRONI_POSTGRESQL_CONNECT_ADDRESS: ${{ host }}:5432
     Sql: { command: timeout 3 psql -h localhost -U postgres -qAtc }
 timeline:
   - { let: { old: primary Patroni, others: each replica Patroni } }

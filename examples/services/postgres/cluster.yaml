@@ -1,5 +1,4 @@
 # PostgreSQL refuses to run as root. `initdb` and `postgres` must be on the PATH.
-network: { isolated: true }
 programs:
   Postgres:
     command: ${{ dir }}/start

@@ -1,6 +1,4 @@
 # The workload is a set, because a later write to the same key could hide a lost one.
-network: { isolated: true }
-disk: { isolated: true }
 programs:
   Etcd:
     command: >-

@@ -1,6 +1,4 @@
 # One server. PostgreSQL refuses to run as root, and `initdb` and `postgres` must be on the PATH.
-network: { isolated: true }
-disk: { isolated: true }
 programs:
   Postgres:
     command: ${{ dir }}/start

@@ -1,6 +1,4 @@
 # One server that syncs its log before it answers.
-network: { isolated: true }
-disk: { isolated: true }
 programs:
   Redis:
     command: redis-server --dir ${{ data }} --protected-mode no --appendonly yes --appendfsync always

@@ -1,6 +1,4 @@
 # Debian's ZooKeeper, and a client that uses kazoo: `apt-get install zookeeper libslf4j-java python3-kazoo`.
-network: { isolated: true }
-disk: { isolated: true }
 programs:
   Zk:
     command: >-

@@ -40,7 +40,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
 
   const network = cluster.network.isolated
     ? ''
-    : ' Network faults between them need `network: { isolated: true }`.';
+    : ' Network faults between them are left out, because `network` has `isolated: false`.';
   const text = describeMissingFaults(subject) + network;
 
   if (generator.kinds.length === 0 && leftOut.length > 0)
@@ -63,7 +63,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
 
 function describeMissingFaults({ cluster, generator }: ScenarioUnderTest): string {
   if (!cluster.disk.isolated)
-    return 'Storms with real processes have no clock faults. Disk faults and the loss of unsynced data need `disk: { isolated: true }`.';
+    return 'Storms with real processes have no clock faults. Disk faults and the loss of unsynced data are left out, because `disk` has `isolated: false`.';
 
   return generator.kinds.includes('disk')
     ? 'Storms with real processes have no clock faults.'

@@ -17,7 +17,7 @@ export const unsupportedDiskCall: Rule = {
   effect: 'informs',
   message:
     'a process on {host} called {call}, which an isolated disk does not support, so a failure of this run may not be the fault of the service',
-  hint: 'Configure the service to do without the call, or remove `isolated` from `disk`.',
+  hint: 'Configure the service to do without the call, or set `disk: { isolated: false }`.',
   judge: {
     'disks-closed': ({ unsupportedCalls }) =>
       unsupportedCalls.map(({ host, call }) => ({ facts: { host, call }, mayCauseFailure: true })),

@@ -1,5 +1,5 @@
 /**
- * `disk: { isolated: true }`: each host's `${{ data }}` is a disk that follows the faults and the power of the simulated one.
+ * Isolated disks: each host's `${{ data }}` is a disk that follows the faults and the power of the simulated one.
  *
  * A power failure takes three tasks of the pacer, which runs them in order. The first halts the disk. Otherwise a
  * service that syncs shortly after it has acknowledged would complete that sync while its host is being switched off.

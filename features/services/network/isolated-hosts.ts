@@ -1,5 +1,5 @@
 /**
- * `network: { isolated: true }`: each host has a real network, which follows the links, power and ports of the
+ * The default network of real processes: each host has a real network, which follows the links, power and ports of the
  * simulated one. A simulated host passes its link, power and address commands to the outside lane, and
  * `features/real/network` applies them, as it does for real runs. Each host's keeper runs inside the host's namespaces,
  * opens the sockets that join the two networks, and hands them to the gateway.

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import type { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
+import { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
 import { missingNetworkTools } from '../../real/machine/programs.ts';
 import { keeperScript, NO_REMEDY } from '../keeper-link.ts';
 
@@ -56,6 +56,15 @@ export function checkTools(): void {
     why: `it needs ${missing.join(', ')}`,
     remedy,
   });
+}
+
+/** Creates the namespaces once, to see whether that works. @throws QuorateError services/no-isolation */
+export async function requireNetworkSupport(): Promise<void> {
+  checkTools();
+  const isolation = await IsolatedNetwork.open().catch((error) =>
+    Promise.reject(withRemedy(error)),
+  );
+  await isolation.close();
 }
 
 /** The directories of Node, Quorate and the user's programs. */

@@ -1,4 +1,4 @@
-/** The default network of real processes: they all share this machine's loopback interface, and one keeper. */
+/** `network: { isolated: false }`: all real processes share this machine's loopback interface, and one keeper. */
 
 import type { IsolatedDisks } from '../../real/disk/isolated-disks.ts';
 import { spawnDetached } from '../../real/machine/isolated-network.ts';

@@ -1,7 +1,7 @@
 # All members lose power at once while clients write. This finds a service that acknowledges a write before it is on a
-# disk, provided that cluster.yaml has an isolated `disk`, and that the fault is not `synced`.
+# disk. It needs /dev/fuse.
 # It does not prove that writes survive a failover. `quorate explore cluster.yaml --allow-commands` tests that.
-name: no acknowledged write is lost when all members lose own-loss
+name: no acknowledged write is lost when all members lose power
 cluster: ./cluster.yaml
 
 # Clients that write throughout the timeline, and read everything back from each server at the end.

@@ -5,8 +5,7 @@ import { chmodSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { diskNotes, diskSection } from '../../../cli/init-real-service.ts';
-import { lacksDisks } from '../../features/real/disk/support.ts';
+import { diskNotes } from '../../../cli/init-real-service.ts';
 import { missing } from '../../features/serve/clients/missing.ts';
 import { quorate } from '../../support/cli.ts';
 import { tempProject } from '../../support/temp-project.ts';
@@ -130,17 +129,16 @@ test.skipIf(lacksEtcd)(
   },
 );
 
-test.skipIf(lacksDisks)('the cluster has isolated disks where they work', async () => {
+test('a project does not repeat the defaults', async () => {
   const project = tempProject();
-  const { stdout } = await project.run('init --cluster redis');
-  expect(parse(project.read('cluster.yaml')).disk).toEqual({ isolated: true });
-  expect(stdout).not.toContain('unsynced');
+  await project.run('init --cluster redis');
+  expect(project.read('cluster.yaml')).not.toMatch(/isolated|inherit-env/);
+  expect(parse(project.read('quorate.config.yaml'))).toEqual({ executor: 'inline' });
 });
 
-test('elsewhere, the setting is a comment, and a note has the remedy', () => {
+test('without FUSE, a note has the remedy and the weaker choice', () => {
   const obstacle = { why: '/dev/fuse does not exist', remedy: 'Load the module.' };
-  expect(parse(diskSection(obstacle))).toBeNull();
-  expect(diskNotes(obstacle)).toEqual([expect.stringContaining('Load the module.')]);
+  expect(diskNotes(obstacle)).toEqual([expect.stringMatching(/Load the module.*synced: true/)]);
 });
 
 test('the PostgreSQL project finds the server beside a newer client', async () => {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { start } from '../../support/cli.ts';
 import { play } from '../../support/play.ts';
+import { UNISOLATED } from './support.ts';
 
 /** A child without the environment, and a daemon that has also left its session and lost its parent, like Redis. */
 const COMMAND = `
@@ -20,7 +21,7 @@ function createProject(timeline: readonly object[]) {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-cleanup-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const programs = { Member: { command: COMMAND, states: { up: 'is up' } } };
-  const cluster = { plugins: [], programs, hosts: { s1: { roles: 'Member' } } };
+  const cluster = { ...UNISOLATED, plugins: [], programs, hosts: { s1: { roles: 'Member' } } };
   const file = join(folder, 'scenario.yaml');
   writeFileSync(file, JSON.stringify({ cluster, timeline }));
   const read = () => {

@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
+import { UNISOLATED } from './support.ts';
 
 test('the clock runs while a client command starts', async () => {
   // The keeper cannot start `Client` while it is frozen, and only a later step can thaw it.
@@ -19,7 +20,7 @@ require('node:http')
     },
     Client: { command: 'echo answers' },
   };
-  const cluster = { programs, hosts: { s1: { roles: 'Freezer' }, c1: {} } };
+  const cluster = { ...UNISOLATED, programs, hosts: { s1: { roles: 'Freezer' }, c1: {} } };
   const run = 'curl -s s1/SIGSTOP; Client & sleep 0.3; curl -s s1/SIGCONT; wait';
   const timeline = [{ host: 'c1', run, expect: { stdout: { contains: 'answers' } } }];
   (await play({ cluster, timeline }, { allowCommands: true })).expectPassed();

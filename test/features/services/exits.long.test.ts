@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { play } from '../../support/play.ts';
-import { IDLE, ONE, playMember, TWO } from './support.ts';
+import { IDLE, ONE, playMember, TWO, UNISOLATED } from './support.ts';
 
 const NO_CRASH = { never: { event: 'node/crashed' } };
 const GONE = { expect: { count: 'Member', is: 0 }, within: '1m' };
@@ -62,7 +62,7 @@ test('neither a stopped member nor a failing client has crashed', async () => {
     { fault: 'stop', process: 'Member' },
     GONE,
   ];
-  const cluster = { plugins: [], programs, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: [], programs, hosts: ONE };
   const run = await play({ cluster, timeline, ...NO_CRASH }, { allowCommands: true });
   run.expectPassed();
   expect(run.result.vacuous.map(({ code }) => code)).not.toContain('check/member-exited');
@@ -82,7 +82,7 @@ test('a strict run notices a member that dies at a restart after which nothing w
     ...IDLE,
     command: `mkdir \${{ dir }}/lock || { sleep 0.2; exit 1; }; ${IDLE_WITHOUT_FORK}`,
   };
-  const cluster = { plugins: [], programs: { Member }, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: [], programs: { Member }, hosts: ONE };
   const scenario = { cluster, timeline: [{ fault: 'restart', process: 'Member' }], ...NO_CRASH };
   const { result } = await play(scenario, { allowCommands: true, strict: true });
   expect(result.vacuous.map(({ code }) => code)).toContain('check/member-exited');
@@ -91,7 +91,7 @@ test('a strict run notices a member that dies at a restart after which nothing w
 
 async function failureOf(programs: object, timeline: readonly object[]) {
   const without = [{ warning: 'check/machine-too-slow', because: 'no limit is close' }];
-  const cluster = { plugins: [], programs, hosts: ONE, without };
+  const cluster = { ...UNISOLATED, plugins: [], programs, hosts: ONE, without };
   const { result } = await play({ cluster, timeline }, { allowCommands: true, strict: true });
   return result.failure?.by ?? result.failure?.message;
 }
@@ -184,7 +184,7 @@ test('a check that a member has left its only state expects the exit', async () 
     { host: 's1', run: 'Go' },
     { expect: { count: 'up Member', is: 0 }, within: '1m' },
   ];
-  const cluster = { plugins: [], programs, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: [], programs, hosts: ONE };
   const run = await play({ cluster, timeline }, { allowCommands: true });
   run.expectPassed();
   expect(exitNotes(run.result)).toEqual([]);

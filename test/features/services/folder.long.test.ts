@@ -27,7 +27,8 @@ async function runKept(prelude: string, ...flags: string[]) {
     },
     states: { up: 'is up' },
   };
-  const cluster = { programs: { Member }, hosts: { s1: { roles: 'Member' } } };
+  const hosts = { s1: { roles: 'Member' } };
+  const cluster = { disk: { isolated: false }, programs: { Member }, hosts };
   const params = { password: 'MadeUp1234' };
   const scenario = { name: '<b>bold</b>', params, cluster, timeline: NOTED_TIMELINE };
   const root = project({ 'test.yaml': JSON.stringify(scenario) });

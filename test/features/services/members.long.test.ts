@@ -7,7 +7,7 @@ import { afterAll, describe, expect, test, vi } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../core/plugin/index.ts';
 import { quorate } from '../../support/cli.ts';
 import { play } from '../../support/play.ts';
-import { IDLE, logs, ONE, playMember, TWO } from './support.ts';
+import { IDLE, logs, ONE, playMember, TWO, UNISOLATED } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-members-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -91,7 +91,7 @@ test('the report says when the simulation fell behind', async () => {
     version: '1.0.0',
     faults: { stall },
   });
-  const cluster = { plugins: [], programs: { Member: IDLE }, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: [], programs: { Member: IDLE }, hosts: ONE };
   const timeline = [
     { fault: 'slow/stall' },
     { wait: '10ms' },
@@ -114,7 +114,7 @@ test('a lag after the final checks does not count, since no limit is running', a
     end,
   };
   const plugins = [definePlugin({ name: 'slow', summary: 'A slow machine', faults: { stall } })];
-  const cluster = { plugins: [], programs: { Member: IDLE }, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: [], programs: { Member: IDLE }, hosts: ONE };
   const timeline = [{ fault: 'slow/stall', for: '500ms' }, { expect: { count: 'Member', is: 1 } }];
   const { result } = await play(
     { cluster, timeline },
@@ -173,7 +173,7 @@ test.each([
   [{ command: 'x', files: { '../x': '' } }, 'cluster/file-outside-dir'],
   [{ states: { up: 'up' } }, 'cluster/script-or-command'],
 ])('%j is invalid', async (Member, code) => {
-  const cluster = { plugins: ['node'], programs: { Member }, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: ['node'], programs: { Member }, hosts: ONE };
   await expect(play({ cluster, timeline: [] })).rejects.toMatchObject({ problems: [{ code }] });
 });
 

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../core/plugin/index.ts';
 import { play } from '../../support/play.ts';
+import { UNISOLATED } from './support.ts';
 
 const TRAFFIC = 'check/member-traffic';
 const DISK = 'check/real-disk';
@@ -14,6 +15,7 @@ async function notesOf(timeline: readonly object[], begin: Begin = () => {}) {
   const harm = { summary: 'Harms', options: {}, example: { fault: 'harm' }, begin };
   const plugins = [definePlugin({ name: 'own', summary: 'Has a fault', faults: { harm } })];
   const cluster = {
+    ...UNISOLATED,
     programs: {
       Member: { command: 'echo is up; sleep 600', states: { up: 'is up' } },
       Client: { command: 'true' },

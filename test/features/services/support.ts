@@ -5,6 +5,8 @@ import { play } from '../../support/play.ts';
 export const IDLE = { command: 'echo is up; sleep 600', states: { up: 'is up' } };
 export const ONE = { s1: { roles: 'Member' } };
 export const TWO = { 's[1:2]': { roles: 'Member' }, c1: {} };
+/** For tests that look at this machine's processes or ports, or that should stay cheap. */
+export const UNISOLATED = { network: { isolated: false }, disk: { isolated: false } };
 
 export function playMember(
   member: object,
@@ -12,7 +14,7 @@ export function playMember(
   hosts: object = ONE,
   more = {},
 ) {
-  const cluster = { plugins: [], programs: { Member: member }, hosts };
+  const cluster = { ...UNISOLATED, plugins: [], programs: { Member: member }, hosts };
   return play({ cluster, timeline, ...more }, { allowCommands: true });
 }
 

@@ -129,7 +129,7 @@ export function setUp(subject: SubjectName, { zookeeper, network, plugin: other 
     plugins: ['node', ...others],
     hosts,
     programs: { Member, Client: program },
-    ...(isReal && network && { network: { isolated: true } }),
+    ...(isReal && { network: { isolated: Boolean(network) }, disk: { isolated: false } }),
   };
   return { cluster, options: { allowCommands: isReal } };
 }

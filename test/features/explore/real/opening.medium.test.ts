@@ -43,7 +43,6 @@ async function search({ nemesis = {}, workload = {}, leaders = 1, disk = {} } = 
     workload: { model: 'key-value', operations, ...workload },
   };
   const cluster = {
-    network: { isolated: true },
     disk,
     programs: { Db },
     hosts: { 's[1:3]': { roles: 'Db' } },
@@ -68,7 +67,7 @@ async function search({ nemesis = {}, workload = {}, leaders = 1, disk = {} } = 
 const faultsOf = (storm: Storm) => drawnFaults(storm).map(({ step }) => step);
 
 test('the opening begins with crashes of all members in bursts, and then shares clusters', async () => {
-  const { storms, subject, trials } = await search();
+  const { storms, subject, trials } = await search({ disk: { isolated: false } });
   expect(faultsOf(subject.firstRuns[1]!.storm)).toMatchObject([{ between: ['leader Db', HOSTS] }]);
   expect(faultsOf(storms[0]!)).toMatchObject(Array(3).fill({ fault: 'power-off', host: HOSTS }));
   expect(stormToScenario(storms[0]!, subject).workloads).toMatchObject({
@@ -150,7 +149,7 @@ test.each<[object, object, string[]]>([
 ])(
   'with isolated disks, %o and %o, aimed power failures follow in the first storm',
   async (disk, nemesis, aimed) => {
-    const { storms } = await search({ disk: { isolated: true, ...disk }, nemesis });
+    const { storms } = await search({ disk, nemesis });
 
     const faults = storms[0]!.actions.flatMap(({ step: { fault, is, from, torn } }) => {
       if (fault === 'disk') return from ? `${is} from ${from}` : String(is);

@@ -7,28 +7,30 @@ import { forRealProcesses } from '../../../../features/explore/real/faults.ts';
 import { runnerInThisThread } from '../support.ts';
 
 const MEMBERS = { 's[1:2]': { roles: 'Member' } };
-const ISOLATED = { hosts: MEMBERS, network: { isolated: true } };
-const WITH_DISKS = { hosts: MEMBERS, disk: { isolated: true } };
+const DEFAULTS = { hosts: MEMBERS };
+const WITHOUT_DISKS = { hosts: MEMBERS, disk: { isolated: false } };
+const SHARED_NETWORK = { hosts: MEMBERS, network: { isolated: false } };
 const WITH_ZOOKEEPER = {
+  ...SHARED_NETWORK,
   hosts: { ...MEMBERS, z1: { roles: ['QuorumPeerMain', 'Member'] } },
   programs: { Member: { command: 'true', args: '${{ zookeeper }}' } },
 };
 const CUT = { fault: 'partition', from: 'rest', to: 's1', ports: [80] };
 
 test.each([
-  [ISOLATED, CUT, CUT],
-  [{ hosts: MEMBERS }, CUT, undefined],
+  [DEFAULTS, CUT, CUT],
+  [SHARED_NETWORK, CUT, undefined],
   [WITH_ZOOKEEPER, CUT, { fault: 'partition', between: [['s1'], ['z1']] }],
-  [{ hosts: WITH_ZOOKEEPER.hosts }, CUT, undefined],
-  [ISOLATED, { fault: 'disk' }, undefined],
-  [ISOLATED, { fault: 'clock' }, undefined],
-  [ISOLATED, { fault: 'expire-session' }, undefined],
+  [{ ...SHARED_NETWORK, hosts: WITH_ZOOKEEPER.hosts }, CUT, undefined],
+  [WITHOUT_DISKS, { fault: 'disk' }, undefined],
+  [DEFAULTS, { fault: 'clock' }, undefined],
+  [DEFAULTS, { fault: 'expire-session' }, undefined],
   [WITH_ZOOKEEPER, { fault: 'expire-session' }, { fault: 'expire-session' }],
-  [ISOLATED, { fault: 'power-off' }, { fault: 'power-off', synced: true }],
-  [WITH_DISKS, { fault: 'power-off' }, { fault: 'power-off' }],
-  [WITH_DISKS, { fault: 'disk' }, undefined],
-  [WITH_DISKS, { fault: 'disk' }, { fault: 'disk' }, ['disk']],
-  [ISOLATED, { fault: 'disk' }, undefined, ['disk']],
+  [WITHOUT_DISKS, { fault: 'power-off' }, { fault: 'power-off', synced: true }],
+  [DEFAULTS, { fault: 'power-off' }, { fault: 'power-off' }],
+  [DEFAULTS, { fault: 'disk' }, undefined],
+  [DEFAULTS, { fault: 'disk' }, { fault: 'disk' }, ['disk']],
+  [WITHOUT_DISKS, { fault: 'disk' }, undefined, ['disk']],
 ])('in %j, %j becomes %j', async (cluster, step, adapted, kinds?: string[]) => {
   const programs = { Member: { command: 'true' } };
   const { registries } = await runnerInThisThread().load(

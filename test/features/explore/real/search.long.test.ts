@@ -1,4 +1,7 @@
-/** `quorate explore --allow-commands`. The tests mostly wait for the wall clock, so they run together. */
+/**
+ * `quorate explore --allow-commands`. The tests mostly wait for the wall clock, so they run together.
+ * They do without namespaces, which would take much CPU time for so many runs at once.
+ */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,6 +49,7 @@ function storeProject(args: string, rest: string) {
     'store.cjs': STORE,
     forget: '',
     'a.yaml': `cluster:
+  network: { isolated: false }
   programs:
     Store:
       command: node store.cjs \${{ port }} \${{ data }}/set ${args}
@@ -64,9 +68,8 @@ ${rest}`,
 function memberProject(member: object, timeline: readonly object[] = [], more = {}) {
   const programs = { Member: { states: { up: 'up' }, ...member } };
   const hosts = { s1: { roles: 'Member' } };
-  return explorer({
-    'a.yaml': JSON.stringify({ cluster: { programs, hosts }, timeline, ...more }),
-  });
+  const cluster = { network: { isolated: false }, programs, hosts };
+  return explorer({ 'a.yaml': JSON.stringify({ cluster, timeline, ...more }) });
 }
 
 test.concurrent('a finding has its logs and history, and its file fails', async ({ expect }) => {
@@ -207,18 +210,15 @@ test.concurrent('bad input is an error, and no finding', async ({ expect }) => {
   expect(await explore({ command: 'no-such-server' })).toMatchObject(refusal('not found'));
   const unisolated = memberProject({ command: 'true' }, [], { nemesis: { kinds: 'partition' } });
   expect(await unisolated.run('explore', 'a.yaml', '--allow-commands')).toMatchObject(
-    refusal('isolated: true'),
+    refusal('isolated: false'),
   );
   expect(await explore({}, '--verify-determinism')).toMatchObject(refusal('does not support'));
 });
 
 test.skipIf(lacksDisks).concurrent(
-  'with isolated disks, the opening finds a write that is acknowledged without an fsync',
+  'the opening finds a write that is acknowledged without an fsync',
   async ({ expect }) => {
-    const project = storeProject(
-      '',
-      '  disk: { isolated: true }\ntimeline: []\nnemesis: { kinds: power-off, faults: 1 }',
-    );
+    const project = storeProject('', 'timeline: []\nnemesis: { kinds: power-off, faults: 1 }');
     rmSync(join(project.folder, 'forget'));
 
     const { code, findings } = await project.explore('a.yaml', '--allow-commands', '--bail');

@@ -32,7 +32,14 @@ const HEAL = { heal: 'everything' };
 const holds = (text: string) => ({ host: 's1', run: 'echo "[$(Get)]"', expect: `[${text}]` });
 
 function clusterWith(more: object = {}) {
-  return { plugins: [], programs: PROGRAMS, hosts: TWO, disk: { isolated: true }, ...more };
+  return {
+    plugins: [],
+    programs: PROGRAMS,
+    hosts: TWO,
+    network: { isolated: false },
+    disk: { isolated: true },
+    ...more,
+  };
 }
 
 async function run(timeline: readonly object[], cluster: object = {}) {
@@ -259,13 +266,15 @@ test.each<[string, string, object, unknown[]]>([
     { host: 'c1', run: command },
     { ...POWER_OFF, host: 'c1', ...options },
   ];
-  expect(await diskNotes(timeline, { disk: {} })).toEqual(notes);
+  expect(await diskNotes(timeline, { disk: { isolated: false } })).toEqual(notes);
 });
 
 test.each([{ 'file-system': 'posix' }, { 'relies-on-syncfs': true }])(
   '%o needs the isolated disk of a real service',
   async (keys) => {
-    await expect(run([PUT], { disk: keys })).rejects.toThrow(/cluster\/service-disk-option/);
+    await expect(run([PUT], { disk: { isolated: false, ...keys } })).rejects.toThrow(
+      /cluster\/service-disk-option/,
+    );
     const simulated = { disk: { isolated: true, ...keys }, programs: undefined, hosts: { s1: {} } };
     await expect(run([{ wait: '1s' }], simulated)).rejects.toThrow(/cluster\/service-disk-option/);
   },

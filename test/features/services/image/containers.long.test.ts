@@ -40,7 +40,6 @@ async function run(
   ...flags: string[]
 ) {
   const cluster = {
-    network: { isolated: true },
     disk: { isolated: true },
     programs: {
       Member: { ...IDLE, ...member },
@@ -181,7 +180,6 @@ test.skipIf(cannotRun)('`stop` sends the STOPSIGNAL of the image', async () => {
   );
 
   const cluster = {
-    network: { isolated: true },
     programs: { Member: { image: 'db.tar', states: IDLE.states } },
     hosts: { s1: { roles: 'Member' } },
   };
@@ -253,7 +251,6 @@ test.skipIf(cannotRun)('a kernel without overlays is refused before an image is 
   standIn('mount', 'echo "mount: root: unknown filesystem type \'overlay\'." >&2; exit 32');
   await save('db.tar', dockerFiles([await tarOf([])]));
   const cluster = {
-    network: { isolated: true },
     programs: { Member: IDLE },
     hosts: { s1: { roles: 'Member' } },
   };

@@ -9,7 +9,7 @@ import { copyScenarioSection } from '../../../../features/explore/copy-scenario.
 import { joinCommand } from '../../../../features/services/compose/settings.ts';
 import { tempProject } from '../../../support/temp-project.ts';
 
-async function problemsOf(program: object, network: object = { isolated: true }) {
+async function problemsOf(program: object, network: object = {}) {
   const cluster = { network, programs: { Db: program }, hosts: { s1: { roles: 'Db' } } };
   const { root } = tempProject({ 'cluster.yaml': JSON.stringify(cluster), 'db.env': '' });
   const { problems } = await loadScenarios(['cluster.yaml'], { cwd: root });
@@ -36,7 +36,9 @@ test.each<[object, string[]]>([
 });
 
 test('an image needs an isolated network', async () => {
-  expect(await problemsOf({ image: 'db:1' }, {})).toEqual(['cluster/image-without-isolation']);
+  expect(await problemsOf({ image: 'db:1' }, { isolated: false })).toEqual([
+    'cluster/image-without-isolation',
+  ]);
 });
 
 test('a command is split with the quotes of sh, and a placeholder stays in its word', () => {

@@ -1,4 +1,4 @@
-/** With `network: { isolated: true }`, faults affect all real traffic. All of it stays between the test's own hosts. */
+/** By default, faults affect all real traffic. All of it stays between the test's own hosts. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -14,7 +14,7 @@ const PROGRAMS = {
   Real: { command: 'sh -c' },
 };
 const CLUSTER = {
-  network: { isolated: true },
+  disk: { isolated: false },
   programs: PROGRAMS,
   hosts: { 's[1:2]': { roles: 'Server' }, c1: {} },
 };
@@ -275,7 +275,7 @@ test('a simulated daemon cannot take a port from a real process', async () => {
 });
 
 test.each([
-  [{ isolated: true, latency: '50ms' }, 'cluster/simulated-link-option'],
+  [{ latency: '50ms' }, 'cluster/simulated-link-option'],
   [{ isolated: false }, 'cluster/http-without-port'],
 ])('the network %j is rejected', async (network, code) => {
   await expect(passes([{ wait: '1s' }], { network })).rejects.toMatchObject({

@@ -24,7 +24,6 @@ function run(timeline: readonly object[], failingTool?: string) {
   const daemon = `setsid -f env -i sh -c 'touch started; echo is up; sleep 600; exit' ${title}`;
   const programs = { Member: { command: `${daemon}; sleep 600`, states: { up: 'is up' } } };
   const cluster = {
-    network: { isolated: true },
     programs,
     hosts: { s1: { roles: 'Member' }, c1: {} },
   };
@@ -47,7 +46,7 @@ function run(timeline: readonly object[], failingTool?: string) {
 
 test('no daemon or file outlives a run', async () => {
   const { ended, leftovers } = run([
-    { fault: 'power-off', host: 'c1' },
+    { fault: 'power-off', host: 'c1', synced: true },
     { fault: 'pause', process: 'Member' },
   ]);
   expect((await ended).code).toBe(0);
@@ -66,7 +65,7 @@ test.each(['unshare', 'sed', 'nft'])('nothing starts if `%s` fails', async (tool
   const { ended, hasStarted, leftovers } = run([{ wait: '1s' }], tool);
   const { code, stdout, stderr } = await ended;
   expect(stdout + stderr).toContain('cannot give each host its own network: not permitted');
-  expect(stdout + stderr).toContain('no remedy');
+  expect(stdout + stderr).toMatch(/no\s+remedy.*isolated:\s+false/s);
   expect([code, hasStarted(), leftovers()]).toEqual([2, false, []]);
 });
 

@@ -9,7 +9,7 @@ import { runWithCommands } from '../../../../features/services/run.ts';
 import { StallJudge } from '../../../../features/services/stalls/judge.ts';
 import { type Stall, StallMeter } from '../../../../features/services/stalls/meter.ts';
 import { tempProject } from '../../../support/temp-project.ts';
-import { IDLE, ONE } from '../support.ts';
+import { IDLE, ONE, UNISOLATED } from '../support.ts';
 
 const UP = { count: 'up Member', is: 1 };
 const TWO_UP = { count: 'up Member', is: 2 };
@@ -41,7 +41,7 @@ async function playStalled(scenario: object, stalled: Stalled = {}) {
   ];
   onTestFinished(() => spies.forEach((spy) => void spy.mockRestore()));
 
-  const cluster = { plugins: [], programs, hosts: ONE };
+  const cluster = { ...UNISOLATED, plugins: [], programs, hosts: ONE };
   const { root } = tempProject({ 'test.yaml': JSON.stringify({ cluster, ...scenario }) });
   const { scenarios, problems } = await loadScenarios([`${root}/test.yaml`]);
   expect(problems).toEqual([]);
@@ -281,7 +281,7 @@ function storeScenario(read: string, check: object) {
     Read: { command: `touch "\${{ data }}/items"; ${read}; :` },
   };
   return {
-    cluster: { plugins: [], programs: store, hosts: { ...ONE, c1: {} } },
+    cluster: { ...UNISOLATED, plugins: [], programs: store, hosts: { ...ONE, c1: {} } },
     workloads: { users: { workload: 'node/clients', host: 'c1' } },
     timeline: [
       { expect: { measure: 'users.acknowledged-writes', is: 'at least 3' }, within: '10m' },

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { start } from '../../../support/cli.ts';
 import { tempProject } from '../../../support/temp-project.ts';
+import { UNISOLATED } from '../support.ts';
 
 const STALL_ONCE = `[ -e stalled ] && exit; touch stalled
 quorate=$(cut -d ' ' -f 4 /proc/$PPID/stat); kill -STOP $quorate; sleep 3; kill -CONT $quorate`;
@@ -13,7 +14,7 @@ function stallingProject() {
     Stall: { command: STALL_ONCE },
   };
   const scenario = {
-    cluster: { plugins: [], programs, hosts: { s1: { roles: 'Member' } } },
+    cluster: { ...UNISOLATED, plugins: [], programs, hosts: { s1: { roles: 'Member' } } },
     timeline: [{ host: 's1', run: 'Stall & sleep 0.5; wait $!', expect: { took: 'at most 2s' } }],
   };
   return tempProject({ 'test.yaml': JSON.stringify(scenario) });

@@ -203,13 +203,13 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'cluster/image-without-isolation': [
     '来自镜像的程序需要隔离网络',
-    '请在集群中添加 `network: { isolated: true }`。',
+    '请从 `network` 中去掉 `isolated: false`。',
   ],
   'cluster/no-such-cwd': ['`{path}` 不是目录', '`cwd` 相对于此文件，且不能包含占位符。'],
   'cluster/file-outside-dir': ['`{path}` 在临时目录之外', '请使用不含 `..` 的相对路径。'],
   'cluster/real-host-fault': [
     '故障 `{fault}` 无法影响 {host} 上的真实进程，它使用的是你的机器的磁盘和时钟',
-    '对于 `disk` 故障，请在集群中加上 `disk: { isolated: true }`。`clock` 故障请在所有角色都是模拟的主机上注入。',
+    '对于 `disk` 故障，请从 `disk` 中去掉 `isolated: false`。`clock` 故障请在所有角色都是模拟的主机上注入。',
   ],
   'cluster/real-disk-directory': [
     '`dir` 指的是模拟的目录，所以该故障无法影响 {host} 上的真实进程',
@@ -217,15 +217,15 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'cluster/member-traffic': [
     '故障 `{fault}` 只会影响真实进程之间的流量，而这些流量不经过 Quorate',
-    '请在集群中加上 `network: { isolated: true }`。参见 docs/services.md。',
+    '请从 `network` 中去掉 `isolated: false`。参见 docs/services.md。',
   ],
   'cluster/service-disk-option': [
     '`{key}` 只适用于真实服务的隔离磁盘',
-    '如果某个程序有 `command`，请在 `disk` 下添加 `isolated: true`；否则请删除该键。',
+    '如果某个程序有 `command`，请从 `disk` 中去掉 `isolated: false`；否则请删除该键。',
   ],
   'cluster/simulated-link-option': [
     '`{key}` 对隔离网络中的真实流量不起作用',
-    '请删除它。要让链路变慢，请注入故障 `delay`。',
+    '请删除它；要让链路变慢，请注入故障 `delay`。如果只关心模拟的流量，请改为加上 `isolated: false`。',
   ],
   'cluster/unknown-model': ['没有模型 `{name}`', '请使用 {builtIn}，或脚本的路径。'],
   'cluster/bad-operation': [
@@ -732,7 +732,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/member-traffic': [
     '它不影响真实进程之间的流量，所以 {host} 上的进程仍然能连上其他进程',
-    '请在集群中加上 `network: { isolated: true }`。如果只关心 ZooKeeper，请写明：`between: [{host}, each QuorumPeerMain]`。',
+    '请从 `network` 中去掉 `isolated: false`。如果只关心 ZooKeeper，请写明：`between: [{host}, each QuorumPeerMain]`。',
   ],
   'check/member-exited': [
     '{host} 上的 {role} 以状态 {status} 退出，但没有任何步骤停止过它',
@@ -749,7 +749,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/unsupported-disk-call': [
     '{host} 上的一个进程调用了隔离磁盘不支持的 {call}，所以本次运行的失败未必是服务的问题',
-    '请配置服务不使用该调用，或从 `disk` 中去掉 `isolated`。',
+    '请配置服务不使用该调用，或设置 `disk: { isolated: false }`。',
   ],
   'check/delay-dropped-packets': [
     '`delay` 丢弃了 {count} 个数据包，因为它们到达得太快，来不及排队',
