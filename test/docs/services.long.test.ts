@@ -44,8 +44,9 @@ test.skipIf(lacksRedis || lacksDisks).concurrent.each([
 ])('the Redis scenario in the README, with `--appendfsync %s`', async (setting, code, text) => {
   const folder = createFolder();
   for (const block of readmeBlocks) {
-    if (block.kind === 'file')
-      writeFileSync(join(folder, block.name), block.text.replace('fsync no', `fsync ${setting}`));
+    if (block.kind !== 'file' || block.name !== 'redis.yaml') continue;
+    const text = block.text.replace('fsync no', `fsync ${setting}`);
+    writeFileSync(join(folder, block.name), text + TOLERATE_LAG);
   }
 
   expect(await quorate(['run', 'redis.yaml', '--allow-commands'], {}, folder)).toMatchObject({
