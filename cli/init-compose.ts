@@ -58,7 +58,7 @@ export async function composeProject(
   const append = (file: string, ...texts: string[]) =>
     files.set(file, files.get(file) + texts.join(''));
 
-  append(CLUSTER_FILE, formatData(cluster));
+  append(CLUSTER_FILE, '\n', formatData(cluster));
   append('healthy.yaml', formatData({ steps: recoverySteps(converted) }));
   append('first.yaml', formatData({ timeline: faultSteps(converted) }));
   append('first.yaml', parts.get(loaded ? 'with-workload.txt' : 'without-workload.txt')!);

@@ -111,7 +111,7 @@ export function realServiceFiles(
   ]);
 
   const parts = templateFiles(`real-service/${service.name}`, []);
-  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}${starterCluster(service)}`);
+  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}\n${starterCluster(service)}`);
   files.set('first.yaml', files.get('first.yaml') + parts.get('first.yaml')!);
   files.set(
     WORKFLOW_FILE,
