@@ -248,7 +248,8 @@ test.skipIf(cannotRun).each([
 
 test.skipIf(cannotRun)('a kernel without overlays is refused before an image is read', async () => {
   const { standIn, save, write, run: runLine } = imageProject();
-  standIn('mount', 'echo "mount: root: unknown filesystem type \'overlay\'." >&2; exit 32');
+  const refusal = `echo "mount: root: unknown filesystem type 'overlay'." >&2; exit 32`;
+  standIn('mount', `case "$*" in *overlay*) ${refusal} ;; esac; exec /bin/mount "$@"`);
   await save('db.tar', dockerFiles([await tarOf([])]));
   const cluster = {
     programs: { Member: IDLE },
