@@ -78,9 +78,10 @@ function alsoAccepting(usual: Type<unknown>, accepts: (text: string) => boolean)
 /** Properties that the server or its clients read, without `zookeeper.`. */
 const UNDECLARED_KEYS =
   /^(authProvider\..*|datadir\.autocreate|client\.secure|sasl\.client|sasl\.(client|server)config|quorum\.auth\.\w+\.saslLoginContext|X509AuthenticationProvider\.superUser|watchManagerName|clientCnxnSocket|nio\.numSelectorThreads|multiAddress\.reachabilityCheckTimeoutMs|jute\.maxbuffer\.extrasize|multiRead\.maxOps|request\.timeout|version)$/;
-/** Real properties that affect only speed, memory, logs or metrics. */
+/** Real properties that affect only speed, memory, logs or metrics. Their values are copied, so none may be a secret. */
 const TUNING_KEYS = [
-  /^(commitProcessor|messageTracker|metricsProvider|pathStats|jmx\.log4j|jvm\.pause)\./,
+  /^((commitProcessor|messageTracker|pathStats|jmx\.log4j)\..*|jvm\.pause\.sleep\.time\.ms)$/,
+  /^metricsProvider\.(http(Port|Host)|exportJvmInfo|numWorkerThreads|maxQueueSize)$/,
   /^(nio\.(numWorkerThreads|directBufferBytes)|netty\.advancedFlowControl\.enabled)$/,
   /^((leader|follower)\.nodelay|max(GetChildren)?ResponseCacheSize|maxBatchSize)$/,
   /^(watcherClean(IntervalInSeconds|ThreadsNum|Threshold)|intBufferStartingSizeBytes|traceFile)$/,
