@@ -57,7 +57,7 @@ export class IsolatedNetwork {
     const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
     const holder = spawnDetached(
       'unshare',
-      [...namespaces, 'bash', '-c', HOLDER_SCRIPT, directory],
+      [...namespaces, 'bash', '--norc', '-c', HOLDER_SCRIPT, directory],
       'pipe',
     );
     const ready = once(holder.stdout!, 'data').then(() => undefined);
@@ -80,7 +80,10 @@ export class IsolatedNetwork {
 
   /** Runs a script of `mount` commands in the private namespace. @throws QuorateError real/no-isolation */
   async mount(script: string, args: readonly string[]): Promise<void> {
-    const tool = this.enter([this.mountNamespace, 'bash', '-c', script, 'mount', ...args], 'pipe');
+    const tool = this.enter(
+      [this.mountNamespace, 'bash', '--norc', '-c', script, 'mount', ...args],
+      'pipe',
+    );
     const why = await waitForExitError(tool);
     if (why !== undefined) throw new QuorateError('real/no-isolation', { why });
   }
