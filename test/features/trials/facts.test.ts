@@ -118,7 +118,11 @@ describe('the facts', () => {
       variant: 'long',
       isTemporary: true,
     });
-    expect(faultFacts({ process: ['a'] }, 'stop')).toEqual({ kind: 'stop', isTemporary: false });
+    expect(faultFacts({ process: ['a'] }, 'stop')).toEqual({
+      kind: 'stop',
+      role: 'a',
+      isTemporary: false,
+    });
   });
 });
 
