@@ -25,6 +25,12 @@ export function untunedName(name: string): string {
   return `${name}-defaults`;
 }
 
+/** The name of a cluster's tuned variant, or its own name if it has none, as ZooKeeper's. */
+export function tunedName(name: string): string {
+  const tuned = `${name}-tuned`;
+  return isClusterName(tuned) ? tuned : name;
+}
+
 /** The cluster file behind a name. */
 export function namedClusterText(name: string): string {
   return TEXTS.get(name)!;

@@ -3,7 +3,10 @@
 import { readFileSync } from 'node:fs';
 
 /** In the order in which messages list them. */
-const NAMES = ['zookeeper', 'hdfs-ha', 'yarn-ha', 'hbase', 'full-stack'];
+const NAMES = [
+  'zookeeper',
+  ...['hdfs-ha', 'yarn-ha', 'hbase', 'full-stack'].flatMap((name) => [name, `${name}-tuned`]),
+];
 const SCHEMA_LINE = /^# yaml-language-server:.*\n/;
 
 export function namedClustersFile(): string {
