@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { tunedName } from '../core/scenario/named-clusters.ts';
 import { execute, type Launch } from './measure.ts';
 import { SOURCES, temporaryDirectory } from './places.ts';
 
@@ -12,7 +13,7 @@ export function readmeScenario(): string {
 }
 
 export const PASSING_SCENARIO = `name: a file survives a crash of the active NameNode
-cluster: quorate/hdfs-ha
+cluster: quorate/hdfs-ha-tuned
 timeline:
   - { host: c1, run: echo hello | hdfs dfs -put - /greeting }
   - { fault: kill, process: active NameNode }
@@ -34,7 +35,7 @@ const SYSTEMS = [
 /** Three common claims about each system: it fails over, it recovers, and it tolerates the loss of a host. */
 export const ORDINARY_SCENARIOS = SYSTEMS.flatMap(({ cluster, role, leading, command }) => {
   const scenario = (title: string, ...steps: string[]) => `name: ${cluster} ${title}
-cluster: quorate/${cluster}
+cluster: ${tunedName(`quorate/${cluster}`)}
 let: { old: ${leading} ${role} }
 timeline:
 ${steps.map((step) => `  - { ${step} }\n`).join('')}`;

@@ -1,5 +1,7 @@
 /** The scenarios of the benchmark, as YAML. */
 
+import { tunedName } from '../core/scenario/named-clusters.ts';
+
 export function idleHour(): string {
   return `name: an idle hour
 cluster: $CLUSTERS/zk-ensemble/cluster.yaml
@@ -191,7 +193,7 @@ timeline:
 /** A named cluster, such as `hdfs-ha`, under one workload with its default options. */
 export function busy(cluster: string, workload: string, minutes: number): string {
   return `name: quorate/${cluster} under its default workload
-cluster: quorate/${cluster}
+cluster: ${tunedName(`quorate/${cluster}`)}
 workloads:
   users: { workload: ${cluster}/${workload}, host: c1 }
 timeline:

@@ -18,12 +18,12 @@ const CLIENTS = `cluster: quorate/zookeeper
 workloads: { load: { workload: zookeeper/counters, host: c1, every: 300ms } }
 timeline:
   - { fault: delay, from: c1, to: m1, by: 1ms, for: 20s, as: slow }`;
-const HDFS = `cluster: quorate/hdfs-ha
+const HDFS = `cluster: quorate/hdfs-ha-tuned
 workloads: { load: { workload: hdfs-ha/names, host: c1, every: 1s } }
 timeline:`;
-const YARN = `cluster: quorate/yarn-ha
+const YARN = `cluster: quorate/yarn-ha-tuned
 timeline:`;
-const HBASE = `cluster: quorate/hbase
+const HBASE = `cluster: quorate/hbase-tuned
 timeline:
   - { host: c1, run: "echo \\"create 't', 'f'\\" | hbase shell -n" }`;
 

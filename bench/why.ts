@@ -15,7 +15,7 @@ const KEY_COUNT = 100;
 
 export async function whyWithTenSteps(): Promise<number> {
   return timeWhy(
-    fileOf(`cluster: quorate/hdfs-ha
+    fileOf(`cluster: quorate/hdfs-ha-tuned
 timeline:
   - { host: c1, run: hdfs dfs -mkdir /a }
   - { host: c1, run: hdfs dfs -put /etc/hosts /hosts }

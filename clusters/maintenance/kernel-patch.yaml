@@ -3,7 +3,7 @@
 # over ssh, as in a runbook. The next reboot waits until all daemons are in sync and a client can write.
 name: patching the kernel on the masters loses no writes
 cluster:
-  extends: quorate/hdfs-ha
+  extends: quorate/hdfs-ha-tuned
   systemd: {} # the daemons start at boot
 workloads:
   users: { workload: hdfs-ha/append, host: c1, every: 5s }

@@ -118,7 +118,7 @@ test('misspelt keys of zoo.cfg are errors, and other undeclared keys are not', a
     'initLimit',
   ]);
   const typo =
-    '{ extends: quorate/hdfs-ha, conf: { hdfs-site.xml: { dfs.heartbeat.intervall: 1 } } }';
+    '{ extends: quorate/hdfs-ha-tuned, conf: { hdfs-site.xml: { dfs.heartbeat.intervall: 1 } } }';
   const run = await here('run', write('typo', ['{ wait: 1s }\nstart: bare'], typo));
   expect(run.stdout + run.stderr).toContain('misspelt; did you mean `dfs.heartbeat.interval`?');
   expect(run.code).toBe(2);

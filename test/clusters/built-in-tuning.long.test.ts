@@ -1,12 +1,12 @@
 /**
- * A built-in cluster must survive whatever it survives with the defaults. If one timeout is shortened without its
+ * A tuned cluster must survive whatever it survives with the defaults. If one timeout is shortened without its
  * partner, a healthy process is given up for dead during a failover. No failover here may do any harm, so the
  * slower runs with the defaults are not needed. Set `TUNING_SEEDS=10` after changing a built-in cluster.
  */
 
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
-import { CLUSTER_NAMES } from '../../core/scenario/named-clusters.ts';
+import { CLUSTER_NAMES, tunedName } from '../../core/scenario/named-clusters.ts';
 import { play } from '../support/play.ts';
 
 interface System {
@@ -105,7 +105,7 @@ async function harmOf(failover: Failover, seed: number): Promise<string[]> {
   return [...exits, ...lostNodes, ...(run.passed ? [] : [run.report()])];
 }
 
-const { clusters } = await loadScenarios(CLUSTER_NAMES);
+const { clusters } = await loadScenarios([...new Set(CLUSTER_NAMES.map(tunedName))]);
 const rolesOf = ({ hosts }: (typeof clusters)[number]) => hosts.flatMap(({ roles }) => roles);
 const DAEMONS = new Set<unknown>([...clusters.flatMap(rolesOf), 'MRAppMaster']);
 
@@ -125,7 +125,7 @@ describe.each(clusters)('$file', (cluster) => {
 
 test('with the default pause between retries, the short expiry ends a healthy ApplicationMaster', async () => {
   const conf = { 'yarn-site.xml': { 'yarn.resourcemanager.connect.retry-interval.ms': 30_000 } };
-  const cluster = { extends: 'quorate/yarn-ha', conf };
+  const cluster = { extends: 'quorate/yarn-ha-tuned', conf };
   const failover: Failover = { cluster, systems: [YARN], leader: YARN.leader, fault: 'kill' };
   let harm: string[] = [];
   for (let seed = 1; seed <= 20 && harm.length === 0; seed++) harm = await harmOf(failover, seed);

@@ -154,7 +154,7 @@ const TWINS: readonly Twin[] = [
   },
   {
     cause: 'a deposed NameNode that still answers',
-    cluster: { extends: 'quorate/hdfs-ha' },
+    cluster: { extends: 'quorate/hdfs-ha-tuned' },
     client: { workload: 'hdfs-ha/reads' },
     steps: [wait(3), { fault: 'partition', between: [['m1', 'c1'], 'rest'] }, wait(90)],
     rises: ['hdfs-ha.stale-reads'],
@@ -180,7 +180,7 @@ const TWINS: readonly Twin[] = [
   },
   {
     cause: 'a ResourceManager that runs ended jobs again',
-    cluster: { extends: 'quorate/yarn-ha', plugins: [MUTANTS] },
+    cluster: { extends: 'quorate/yarn-ha-tuned', plugins: [MUTANTS] },
     without: 'yarn-ha/applications-survive',
     client: jobs,
     steps: [

@@ -1,6 +1,7 @@
 /** Configurations that resemble fatal mistakes but work, and the real mistakes next to them. */
 
 import { expect, test } from 'vitest';
+import { tunedName } from '../../core/scenario/named-clusters.ts';
 import { drawCombination } from '../../tools/combinations/draw/combination.ts';
 import gloomy from '../fixtures/plugins/gloomy.ts';
 import { tryPredictions } from '../support/outage-warnings.ts';
@@ -18,9 +19,12 @@ const [core, hdfs, yarn, mapred, hbase] = [
   site('mapred'),
   site('hbase'),
 ];
-const everywhere = (name: string, conf: object) => ({ extends: `quorate/${name}`, conf });
+const everywhere = (name: string, conf: object) => ({
+  extends: tunedName(`quorate/${name}`),
+  conf,
+});
 const onClient = (name: string, conf: object) => ({
-  extends: `quorate/${name}`,
+  extends: tunedName(`quorate/${name}`),
   hosts: { edge: { conf } },
 });
 

@@ -24,7 +24,7 @@ const COMMANDS = [
 ];
 
 test('killing each name that `jps` prints leaves no Java process', async () => {
-  const cluster = 'quorate/full-stack';
+  const cluster = 'quorate/full-stack-tuned';
   const start = [
     // Without a network, the clients keep waiting.
     { fault: 'partition', between: ['c1', 'rest'] },

@@ -72,7 +72,7 @@ test('a decommissioned NodeManager is not reported missing until it registers ag
 
 test('a decommissioned RegionServer is not reported missing until it restarts', () =>
   passes(
-    'quorate/hbase',
+    'quorate/hbase-tuned',
     `{ host: c1, run: "echo \\"decommission_regionservers 'm4', true\\" | hbase shell -n" }`,
     kill('HRegionServer', 'm4'),
     WHOLE,

@@ -1,6 +1,7 @@
 /** The cheat sheet's faults and checks mean what it says for a simulated role, and for the built-in systems. */
 
 import { test } from 'vitest';
+import { tunedName } from '../../../core/scenario/named-clusters.ts';
 import { play } from '../../support/play.ts';
 import { testPairsOn } from './pairs.ts';
 
@@ -100,6 +101,6 @@ test.each<[claim: string, cluster: string, steps: string[]]>([
 ])('%s', (_, cluster, steps) => expectToPass(cluster, steps));
 
 async function expectToPass(cluster: string, steps: readonly string[]): Promise<void> {
-  const scenario = `cluster: quorate/${cluster}\ntimeline: [${steps.join(', ')}]`;
+  const scenario = `cluster: ${tunedName(`quorate/${cluster}`)}\ntimeline: [${steps.join(', ')}]`;
   (await play(scenario, { strict: true })).expectPassed();
 }

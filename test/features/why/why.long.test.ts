@@ -312,7 +312,7 @@ timeline: [{ host: m1, run: zkCli.sh ls / }]`);
 
 test('finds a key in a file that another includes', async () => {
   const { found } = await why(
-    `cluster: { extends: quorate/hdfs-ha, conf: ./conf }
+    `cluster: { extends: quorate/hdfs-ha-tuned, conf: ./conf }
 start: configured
 timeline: [{ host: m1, run: hdfs getconf -confKey io.file.buffer.size, expect: '4096' }]`,
     {

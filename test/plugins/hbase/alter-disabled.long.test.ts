@@ -8,5 +8,5 @@ test('`alter` has no region to update in a disabled table', async () => {
   const timeline = [
     { host: 'c1', run: 'hbase shell -n', stdin, expect: { contains: 'All regions updated.' } },
   ];
-  (await play({ cluster: 'quorate/hbase', timeline }, { executor: 'inline' })).expectPassed();
+  (await play({ cluster: 'quorate/hbase-tuned', timeline }, { executor: 'inline' })).expectPassed();
 });

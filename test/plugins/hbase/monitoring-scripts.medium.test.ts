@@ -19,7 +19,10 @@ test('an attribute that the bean lacks gets a note, and `hlog_roll` rolls the lo
     `echo "hlog_roll '$(cat server)'" | hbase shell -n`,
   ];
   const timeline = runs.map((run) => ({ host: 'm1', run }));
-  const played = await play({ cluster: 'quorate/full-stack', timeline }, { executor: 'inline' });
+  const played = await play(
+    { cluster: 'quorate/full-stack-tuned', timeline },
+    { executor: 'inline' },
+  );
 
   const names = played.expectPassed().result.vacuous.map(({ why }) => /`(\w+)` at/.exec(why)?.[1]);
   expect(names.filter(Boolean)).toEqual([

@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
 
 test('`hbase zkcli` keeps its own client, and a log split notes the old default', async () => {
-  const cluster = { extends: 'quorate/hbase', software: { hbase: '2.2.3', zookeeper: '3.4.14' } };
+  const cluster = {
+    extends: 'quorate/hbase-tuned',
+    software: { hbase: '2.2.3', zookeeper: '3.4.14' },
+  };
   const timeline = [
     { host: 'm1', run: 'hbase zkcli get -s /hbase', expect: { contains: 'dataVersion' } },
     { fault: 'kill', process: 'HRegionServer', host: 'HRegionServer of hbase:meta' },
@@ -21,7 +24,7 @@ test('`hbase zkcli` keeps its own client, and a log split notes the old default'
 });
 
 test('HBase before 2.5 survives a rolling restart of all DataNodes', async () => {
-  const cluster = { extends: 'quorate/hbase', software: { hbase: '2.1.0' } };
+  const cluster = { extends: 'quorate/hbase-tuned', software: { hbase: '2.1.0' } };
   const workloads = { rows: { workload: 'hbase/rows', host: 'm1', every: '1s' } };
   const restarts = ['m1', 'm2', 'm3', 'm4'].flatMap((host) => [
     { wait: '10s' },

@@ -14,7 +14,7 @@ function single(site: object = {}, files: object = {}): object {
 }
 
 function pair(site: object = {}): object {
-  return { extends: 'quorate/hdfs-ha', conf: { 'hdfs-site.xml': site } };
+  return { extends: 'quorate/hdfs-ha-tuned', conf: { 'hdfs-site.xml': site } };
 }
 
 /** Fails the run after the steps, and returns a line for each condition outside ZooKeeper. */

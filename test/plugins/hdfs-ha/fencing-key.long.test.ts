@@ -15,7 +15,7 @@ test.each([
   };
   const env = 'export JAVA_HOME=/usr/lib/jvm/java-11\nHDFS_ZKFC_USER=hdfs\n';
   const cluster = {
-    extends: 'quorate/hdfs-ha',
+    extends: 'quorate/hdfs-ha-tuned',
     conf: { 'hdfs-site.xml': site, 'hadoop-env.sh': env },
   };
   const timeline = [

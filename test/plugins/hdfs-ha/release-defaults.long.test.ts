@@ -5,7 +5,7 @@ import { play } from '../../support/play.ts';
 
 async function expectPass(hadoop: string, hdfsSite: object, step: object): Promise<void> {
   const cluster = {
-    extends: 'quorate/hdfs-ha',
+    extends: 'quorate/hdfs-ha-tuned',
     software: { hadoop },
     disk: { capacity: '1000MB' },
     conf: { 'hdfs-site.xml': hdfsSite },

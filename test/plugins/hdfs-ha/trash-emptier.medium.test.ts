@@ -29,7 +29,7 @@ test('a checkpoint is made at each full period, and deleted once it is older tha
 
 test('after a failover, only the new active NameNode empties it', async () => {
   const run = await play({
-    cluster: { extends: 'quorate/hdfs-ha', conf: trash({ 'fs.trash.interval': 1 }) },
+    cluster: { extends: 'quorate/hdfs-ha-tuned', conf: trash({ 'fs.trash.interval': 1 }) },
     let: { old: 'active NameNode', next: 'standby NameNode' },
     timeline: [
       { host: 'next', run: 'hdfs haadmin -failover ${{ old.id }} ${{ next.id }}' },

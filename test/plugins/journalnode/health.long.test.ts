@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
 
-const cluster = 'quorate/hdfs-ha';
+const cluster = 'quorate/hdfs-ha-tuned';
 const rollEdits = { host: 'c1', run: 'hdfs dfsadmin -rollEdits' };
 const restart = (host: string) => [
   { fault: 'restart', process: 'JournalNode', host },

@@ -13,7 +13,7 @@ const everywhere = (run: string) => ({ host: [...JOURNAL_HOSTS, 'm4'], run });
 const point = (from: string, to: string) =>
   `sed -i s#${from}#${to}# $HADOOP_HOME/etc/hadoop/hdfs-site.xml`;
 const failureOf = (...timeline: object[]) =>
-  failureText(JSON.stringify({ cluster: 'quorate/hdfs-ha', timeline }, null, 1));
+  failureText(JSON.stringify({ cluster: 'quorate/hdfs-ha-tuned', timeline }, null, 1));
 
 const emptyJournalOn = (host: string[]) =>
   failureOf(

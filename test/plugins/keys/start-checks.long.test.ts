@@ -144,7 +144,7 @@ test('a NameNode refuses a negative interval of the trash only when it takes ove
 
 test('a class that does not exist gets a warning with the nearest one', async () => {
   const conf = { 'yarn-site.xml': { [STORE]: `${MANAGER}.recovery.ZKRMStateStor` } };
-  const texts = new Map([['c.yaml', JSON.stringify({ extends: 'quorate/yarn-ha', conf })]]);
+  const texts = new Map([['c.yaml', JSON.stringify({ extends: 'quorate/yarn-ha-tuned', conf })]]);
   const { warnings } = await loadScenarios(['c.yaml'], { texts });
   const { hint } = warnings.find(({ code }) => code === 'conf/unknown-class') ?? {};
   expect(hint).toContain(`\`${MANAGER}.recovery.ZKRMStateStore\``);

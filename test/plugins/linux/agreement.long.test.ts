@@ -24,7 +24,7 @@ test('a DataNode stays ready during a failover, since the standby counts it', as
     { fault: 'kill', process: 'active NameNode' },
     { expect: { role: 'DataNode', host: 'm3', is: 'serving', ready: true }, for: '20s' },
   ];
-  (await play({ cluster: 'quorate/hdfs-ha', timeline })).expectPassed();
+  (await play({ cluster: 'quorate/hdfs-ha-tuned', timeline })).expectPassed();
 });
 
 test('a decommissioned NodeManager that is started again counts unless it is refused', async () => {
@@ -143,7 +143,7 @@ test('a host that is cut off from the other servers still serves, if its clients
 
 test('a DataNode serves before a heartbeat has told it which NameNode is active', async () => {
   const cluster = {
-    extends: 'quorate/hdfs-ha',
+    extends: 'quorate/hdfs-ha-tuned',
     conf: { 'hdfs-site.xml': { 'dfs.heartbeat.interval': 60 } },
   };
   const timeline = [
@@ -203,7 +203,7 @@ test.each(['m1', 'm2'])(
       'dfs.namenode.heartbeat.recheck-interval': 1_000,
     };
     const conf = { 'hdfs-site.xml': hdfsSite, '/root/exclude': '' };
-    const cluster = { extends: 'quorate/hdfs-ha', conf };
+    const cluster = { extends: 'quorate/hdfs-ha-tuned', conf };
     const [own, other] = excluder === 'm1' ? ['nn1', 'nn2'] : ['nn2', 'nn1'];
     const timeline = [
       { host: 'c1', run: `hdfs haadmin -failover ${other} ${own}` },

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { tunedName } from '../../../core/scenario/named-clusters.ts';
 import { quorate } from '../../support/cli.ts';
 import { play } from '../../support/play.ts';
 import { tempProject } from '../../support/temp-project.ts';
@@ -12,7 +13,7 @@ async function expectPass(
   timeline: object[],
   more = {},
 ): Promise<void> {
-  const cluster = { extends: `quorate/${name}`, 'service-accounts': true, ...changes };
+  const cluster = { extends: tunedName(`quorate/${name}`), 'service-accounts': true, ...changes };
   (await play({ cluster, timeline, ...more }, { executor: 'inline' })).expectPassed();
 }
 

@@ -12,7 +12,7 @@ test.each([
   'with Hadoop %s, %s gets a note that the real jar fails: %s',
   async (hadoop, program, isNoted) => {
     const { result } = await play({
-      cluster: { extends: 'quorate/yarn-ha', software: { hadoop } },
+      cluster: { extends: 'quorate/yarn-ha-tuned', software: { hadoop } },
       start: 'configured',
       timeline: [
         { host: 'c1', run: `hadoop jar $HADOOP_HOME/share/hadoop/mapreduce/${program}`, exit: 2 },

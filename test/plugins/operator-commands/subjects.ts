@@ -153,7 +153,7 @@ const onBlockFiles = (command: string) =>
 
 const hdfs: Subject = {
   cluster: {
-    extends: 'quorate/hdfs-ha',
+    extends: 'quorate/hdfs-ha-tuned',
     conf: { 'hdfs-site.xml': { 'dfs.namenode.heartbeat.recheck-interval': 10_000 } },
   },
   settlesSeconds: 150,
@@ -226,7 +226,7 @@ function yarn(recovers: boolean): Subject {
     { wait: '10s' },
   ];
   return {
-    cluster: { extends: 'quorate/yarn-ha', conf: { 'yarn-site.xml': keys } },
+    cluster: { extends: 'quorate/yarn-ha-tuned', conf: { 'yarn-site.xml': keys } },
     settlesSeconds: 60,
     prepare: [
       typed(
@@ -265,7 +265,7 @@ function yarn(recovers: boolean): Subject {
 const shell = (commands: string) => typed(`echo "${commands}" | hbase shell -n`);
 
 const hbase: Subject = {
-  cluster: { extends: 'quorate/hbase' },
+  cluster: { extends: 'quorate/hbase-tuned' },
   settlesSeconds: 130,
   prepare: [
     shell(

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
 
 test('a job whose ApplicationMaster was killed has two attempts, and the next job has one', async () => {
-  const run = await play(`cluster: quorate/yarn-ha
+  const run = await play(`cluster: quorate/yarn-ha-tuned
 timeline:
   - { host: c1, run: hdfs dfs -put /etc/hosts /in }
   - { host: c1, run: "${wordCount('/first')} &" }

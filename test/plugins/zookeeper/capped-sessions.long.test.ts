@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { project } from '../../features/assess/project.ts';
 
 async function warningsOf(conf: string): Promise<string[]> {
-  const here = project({ 'cluster.yaml': `extends: quorate/full-stack\nconf: { ${conf} }` });
+  const here = project({ 'cluster.yaml': `extends: quorate/full-stack-tuned\nconf: { ${conf} }` });
   const { stdout } = await here.run('validate', 'cluster.yaml', '--reporter', 'json');
   const warnings: { code: string; message: string }[] = JSON.parse(stdout).warnings;
   return warnings

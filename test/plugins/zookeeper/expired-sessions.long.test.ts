@@ -26,8 +26,8 @@ test.each(['any HRegionServer', 'backup HMaster'])(
 );
 
 test.each([
-  ['quorate/hdfs-ha', 'standby DFSZKFailoverController'],
-  ['quorate/yarn-ha', 'standby ResourceManager'],
+  ['quorate/hdfs-ha-tuned', 'standby DFSZKFailoverController'],
+  ['quorate/yarn-ha-tuned', 'standby ResourceManager'],
 ])('%s is redundant only once the %s has a new session', async (cluster, process) => {
   const renewed = { event: 'zookeeper/session-held', since: 'expired' };
   const timeline = [

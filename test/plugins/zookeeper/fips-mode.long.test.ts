@@ -100,7 +100,7 @@ test.each([
     { expect: { count: 'follower QuorumPeerMain', is: 2 }, within: '10s' },
     { host: 'm1', run: `${works ? '' : '! '}hdfs zkfc -formatZK` },
   ];
-  await caveatsOf(version, { extends: 'quorate/hdfs-ha', conf }, timeline, 'configured');
+  await caveatsOf(version, { extends: 'quorate/hdfs-ha-tuned', conf }, timeline, 'configured');
 });
 
 const startEnsemble = (followers: number) => [

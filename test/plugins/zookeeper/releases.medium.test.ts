@@ -25,7 +25,7 @@ test.each([
   ['zookeeper: 3.10, hadoop: 3.5.0, java: 17', []],
   ['zookeeper: 3.9.7, hadoop: 3.4.3, java: 8', []],
 ])('{ %s } gives %j', async (software, codes) => {
-  const cluster = `{ extends: quorate/hbase, software: { ${software} } }`;
+  const cluster = `{ extends: quorate/hbase-tuned, software: { ${software} } }`;
   const texts = new Map([['a.yaml', `cluster: ${cluster}\ntimeline: [{ wait: 1s }]\n`]]);
   const { problems, warnings } = await loadScenarios(['a.yaml'], { texts });
   const all = [...problems, ...warnings].map(({ code }) => code);

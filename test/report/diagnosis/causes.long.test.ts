@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { tunedName } from '../../../core/scenario/named-clusters.ts';
 import { quorate } from '../../support/cli.ts';
 import { effectsOf, sectionOf } from '../../support/report-parts.ts';
 import { scratchDirectory } from '../../support/scratch.ts';
@@ -142,7 +143,7 @@ test.each([
 ])(
   'in %s, the longest time without a leader is traced to the fault that caused it',
   async (system, leader, measure) => {
-    const report = await reportOf(`cluster: quorate/${system}
+    const report = await reportOf(`cluster: ${tunedName(`quorate/${system}`)}
 timeline:
   - { fault: power-off, host: ${leader}, for: 40s }
   - { wait: 60s }

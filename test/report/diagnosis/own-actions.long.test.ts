@@ -23,7 +23,7 @@ describe('a lost quorum', () => {
 
   test('names both restarts of JournalNodes, and starts the chain at the second', async () => {
     const { failure, screen } = await failedRun(
-      'quorate/hdfs-ha\nalways: { cluster: led }',
+      'quorate/hdfs-ha-tuned\nalways: { cluster: led }',
       'fault: restart, process: DataNode, host: m4',
       'fault: restart, process: JournalNode, host: m2',
       'expect: { cluster: whole }, within: 1m',
@@ -39,7 +39,7 @@ describe('a lost quorum', () => {
   test('is foreseen by `redundant`, whose chain starts at the restarted JournalNode', async () => {
     const restart = 'fault: restart, process: JournalNode, host: m3';
     const { failure } = await failedRun(
-      'quorate/hdfs-ha',
+      'quorate/hdfs-ha-tuned',
       restart,
       'expect: { cluster: redundant }, within: 5s',
     );

@@ -10,7 +10,7 @@ const TIMEOUT = 'process/timed-out';
 test('`sshfence` without a route blames the power loss, and not its connect timeout', async () => {
   const run = await play(`
 cluster:
-  extends: quorate/hdfs-ha
+  extends: quorate/hdfs-ha-tuned
   conf:
     hdfs-site.xml:
       dfs.ha.fencing.methods: sshfence

@@ -154,7 +154,7 @@ test("the README's failure has at most 170 words", async () => {
 test('the notice about tuning is printed once for a project', async () => {
   const files = {
     's.yaml':
-      'cluster: quorate/hdfs-ha\nstart: configured\ntimeline: [{ host: m1, run: hostname, expect: m1 }]',
+      'cluster: quorate/hdfs-ha-tuned\nstart: configured\ntimeline: [{ host: m1, run: hostname, expect: m1 }]',
   };
   const [first, second] = [tempProject(files), tempProject(files)];
   const environment = { QUORATE_RUN_CACHE: `${first.root}/.cache` };

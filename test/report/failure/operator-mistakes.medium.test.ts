@@ -123,7 +123,7 @@ test('no master waits for the heartbeat of a worker that it has turned away', as
 
 test('the session that `zkfc -formatZK` leaves behind is no effect', async () => {
   const screen = await screenAfter(
-    { extends: 'quorate/hdfs-ha' },
+    { extends: 'quorate/hdfs-ha-tuned' },
     { host: 'm1', run: 'hdfs --daemon stop zkfc' },
     { wait: '15s' },
     { host: 'm1', run: 'hdfs zkfc -formatZK -force' },

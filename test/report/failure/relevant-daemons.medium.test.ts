@@ -60,7 +60,7 @@ test('a worker that has joined does not explain why another is missing', async (
 });
 
 test('a DataNode that has yet to hear of a failover does not explain a refused command', async () => {
-  const screen = await screenOf({ extends: 'quorate/hdfs-ha', hosts: { m4: 'removed' } }, [
+  const screen = await screenOf({ extends: 'quorate/hdfs-ha-tuned', hosts: { m4: 'removed' } }, [
     { host: 'm1', run: 'hdfs haadmin -failover nn2 nn1' },
     { host: 'c1', run: 'hdfs dfs -put /etc/hosts /a' },
     { host: 'm1', run: 'hdfs haadmin -failover nn1 nn2' },

@@ -58,7 +58,7 @@ test('the HTML report lists failures first, with charts, escaped markup and the 
 const README_SCENARIO = `
 name: HDFS fails over when the active NameNode loses power
 cluster:
-  extends: quorate/hdfs-ha
+  extends: quorate/hdfs-ha-tuned
   conf: { hdfs-site.xml: { dfs.ha.fencing.methods: sshfence } }
 timeline:
   - { fault: power-off, host: active NameNode }

@@ -8,7 +8,7 @@ import { call } from '../page/calls/draw.ts';
 
 const SCENARIO = `
 name: a failure with calls
-cluster: quorate/hdfs-ha
+cluster: quorate/hdfs-ha-tuned
 timeline:
   - { host: m1, run: "echo password=Zq81-secret; hdfs dfs -mkdir /Zq81-secret" }
   - { fault: kill, process: NameNode, host: m1 }

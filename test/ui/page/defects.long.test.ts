@@ -76,7 +76,7 @@ test.skipIf(NO_BROWSER)(`each view marks the broken daemons${NO_BROWSER}`, async
 const EXERCISE = `
 name: an empty JournalNode
 exercise: { task: Repair the cluster. }
-cluster: quorate/hdfs-ha
+cluster: quorate/hdfs-ha-tuned
 timeline:
   - { host: m3, run: hdfs --daemon stop journalnode; mv /root/hdfs/journalnode/main /tmp }
   - { host: m3, run: hdfs --daemon start journalnode }

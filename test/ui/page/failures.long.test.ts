@@ -82,7 +82,7 @@ test.skipIf(NO_BROWSER)(`each failure opens on its decisive facts${NO_BROWSER}`,
 
 /** Many daemons are impaired, so the state of the cluster is long and the chart has many captions. */
 const FULL_DISKS = `name: full disks
-cluster: quorate/hdfs-ha
+cluster: quorate/hdfs-ha-tuned
 workloads:
   users: { workload: hdfs-ha/names, host: c1, every: 2s }
 timeline:

@@ -1,5 +1,6 @@
 /** The parts of a short scenario about one fault, which a mutation changes one at a time. */
 
+import { tunedName } from '../../../core/scenario/named-clusters.ts';
 import type { Dice } from '../draw/dice.ts';
 import type { Role, YamlMap } from '../draw/model.ts';
 
@@ -45,7 +46,7 @@ export function toScenario({ head, setup, faults, outcome }: Claim): YamlMap {
 export function drawHead(dice: Dice, system: System, victim: string): YamlMap {
   return {
     seed: dice.int(1, 9999),
-    cluster: `quorate/${system}`,
+    cluster: tunedName(`quorate/${system}`),
     ...(dice.chance(50) && { uptime: `${dice.int(1, 60)}s` }),
     let: { [VICTIM]: victim },
   };

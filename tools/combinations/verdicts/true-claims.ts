@@ -7,7 +7,7 @@ import { singleFaults } from '../health/clients/single-faults.ts';
 
 /** The drawn clusters with YARN or HBase, and the shipped one with both, cost several times as much as the others. */
 const SMALL_KINDS = ['zookeeper', 'hdfs'];
-const LARGEST_SHIPPED = 'quorate/full-stack';
+const LARGEST_SHIPPED = 'quorate/full-stack-tuned';
 
 /** Every fourth is a drawn cluster with several faults. The others, which cost far less, have a single fault. */
 export function drawTrueClaim(seed: number, index: number): YamlMap {

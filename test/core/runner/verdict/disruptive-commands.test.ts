@@ -59,7 +59,7 @@ test("a fencer's command is not blamed on a concurrent step", async () => {
   const fencer = 'shell(iptables -A INPUT -j DROP || true)';
   const run = await play({
     cluster: {
-      extends: 'quorate/hdfs-ha',
+      extends: 'quorate/hdfs-ha-tuned',
       conf: { 'hdfs-site.xml': { 'dfs.ha.fencing.methods': fencer } },
     },
     timeline: [

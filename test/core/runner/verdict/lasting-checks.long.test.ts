@@ -154,7 +154,7 @@ test('the watch changes neither the trace nor the measures', async () => {
 });
 
 describe('a disruption by a command', () => {
-  const HDFS = { cluster: 'quorate/hdfs-ha' };
+  const HDFS = { cluster: 'quorate/hdfs-ha-tuned' };
 
   test("gets the long watch if it has changed a daemon's files", async () => {
     const scenarioWith = (path: string) => ({
@@ -278,7 +278,7 @@ describe('a check that follows a fault', () => {
       run: `hdfs --daemon ${verb} datanode || true`,
     });
     const maintenance = (...steps: object[]) => ({
-      cluster: 'quorate/hdfs-ha',
+      cluster: 'quorate/hdfs-ha-tuned',
       timeline: [
         daemon('stop'),
         { wait: '1m' },
@@ -305,7 +305,7 @@ describe('a check that follows a fault', () => {
 
 describe('YARN', () => {
   const YARN = {
-    cluster: 'quorate/yarn-ha',
+    cluster: 'quorate/yarn-ha-tuned',
     workloads: { jobs: { workload: 'yarn-ha/jobs', host: 'c1' } },
   };
   const task = soon({ count: 'map YarnChild', is: 'at least 1' });

@@ -7,7 +7,7 @@ import { folderWith } from '../../../features/import/support.ts';
 async function loadProperty(body: string) {
   const cwd = folderWith({
     'hdfs-site.xml': `<configuration><property>${body}</property></configuration>`,
-    's.yaml': `cluster: { extends: quorate/hdfs-ha, conf: { hdfs-site.xml: ./hdfs-site.xml } }
+    's.yaml': `cluster: { extends: quorate/hdfs-ha-tuned, conf: { hdfs-site.xml: ./hdfs-site.xml } }
 timeline: [{ expect: { cluster: whole } }]`,
   });
   const { scenarios, warnings } = await loadScenarios(['s.yaml'], { cwd });

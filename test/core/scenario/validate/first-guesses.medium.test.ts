@@ -25,7 +25,7 @@ test.each([
   ['expect: { measure: error-rate, is: 0 }', 'did you mean `users.error-rate`?'],
   ['expect: { measure: users.error-rate, is: below 1% }', 'use `less than 1%`'],
 ])('the error for { %s } says: %s', async (step, hint) => {
-  const scenario = `cluster: quorate/hbase
+  const scenario = `cluster: quorate/hbase-tuned
 workloads: { users: { workload: hbase/rows, host: c1 } }
 timeline:
   - { host: c1, terminal: alice, run: zkCli.sh }

@@ -78,7 +78,7 @@ test.each([
   ['hdfs-sit.xml: { a: b }', 'did you mean `hdfs-site.xml`?'],
   ['yarn-site.xml: ./yarn-site.xml', /Load the plugin|did you mean/],
 ])('`%s` directly under `conf` gets the hint %s', async (entry, hint) => {
-  const { problems } = await load(`extends: quorate/hdfs-ha\nconf: { ${entry} }`);
+  const { problems } = await load(`extends: quorate/hdfs-ha-tuned\nconf: { ${entry} }`);
   expect(problems.map((problem) => problem.hint)).toEqual([expect.stringMatching(/./)]);
   expect(problems[0]!.hint).toMatch(hint);
 });

@@ -33,7 +33,7 @@ test.each([
   ['hdfs-site.xml', { 'dfs.replicaton': 1 }, 'dfs.replication'],
   ['yarn-site.xml', { 'yarn.nodemanager.container-executor.class': EXECUTOR }, 'ContainerExecutor'],
 ])('a typo in a step that configures %s is an input error', async (configure, set, meant) => {
-  const scenario = { cluster: 'quorate/yarn-ha', timeline: [{ configure, host: 'm1', set }] };
+  const scenario = { cluster: 'quorate/yarn-ha-tuned', timeline: [{ configure, host: 'm1', set }] };
   await expect(play(scenario)).rejects.toThrow(new RegExp(`is probably misspelt.*${meant}`));
 });
 

@@ -128,7 +128,7 @@ test("a site pair's latency applies in both directions", async () => {
 });
 
 describe('with extends', () => {
-  const extended = (hosts: string) => `extends: quorate/hdfs-ha\nhosts: { ${hosts} }`;
+  const extended = (hosts: string) => `extends: quorate/hdfs-ha-tuned\nhosts: { ${hosts} }`;
 
   test("add-roles keeps a host's daemons across several files, without duplicates", async () => {
     const { hosts, codes } = await load(

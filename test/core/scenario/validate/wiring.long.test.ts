@@ -7,7 +7,7 @@ import { byRoles, load } from './by-roles.ts';
 const MASTER = 'NameNode, DFSZKFailoverController';
 const SMALL = byRoles('NameNode, ResourceManager', 'DataNode', 'NodeManager', '');
 const FOUR = byRoles(MASTER, MASTER, MASTER, MASTER, 'QuorumPeerMain, JournalNode, DataNode', '');
-const FULL = 'extends: quorate/full-stack\n';
+const FULL = 'extends: quorate/full-stack-tuned\n';
 
 const core = (keys: string) => `conf: { core-site.xml: { ${keys} } }`;
 const hdfs = (keys: string) => `conf: { hdfs-site.xml: { ${keys} } }`;

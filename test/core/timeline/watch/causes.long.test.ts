@@ -244,7 +244,7 @@ test('a repair does not excuse a late effect of the impairment that the run show
     { heal: 'everything' },
     { wait: '5m' },
   ];
-  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strict: true });
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha-tuned', timeline }, { strict: true });
   expect(failure?.by).toBe('check/false-later');
 });
 
@@ -274,7 +274,7 @@ test('a check that had to wait for a failover has waited in the impairment', asy
     soon({ datanode: 'm4', is: 'live' }),
     { heal: 'everything' },
   ];
-  const { failure } = await play({ cluster: 'quorate/hdfs-ha', timeline }, { strict: true });
+  const { failure } = await play({ cluster: 'quorate/hdfs-ha-tuned', timeline }, { strict: true });
   expect(failure?.message).toBeUndefined();
 });
 

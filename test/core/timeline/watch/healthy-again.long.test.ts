@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
+import { tunedName } from '../../../../core/scenario/named-clusters.ts';
 import { play } from '../../../support/play.ts';
 
 const WHOLE = { cluster: 'whole' };
@@ -15,7 +16,7 @@ test.each([1, 2, 3, 4])('the cluster stays whole after a failover, with seed %i'
   ];
   (
     await play(
-      { cluster: 'quorate/hdfs-ha', uptime: `${9 + seed}s`, timeline },
+      { cluster: 'quorate/hdfs-ha-tuned', uptime: `${9 + seed}s`, timeline },
       { ...STRICT, seed },
     )
   ).expectPassed();
@@ -25,7 +26,8 @@ test('a DataNode that is switching to the new NameNode is ready, unless it canno
   const failOver = { host: 'c1', run: 'hdfs haadmin -failover nn1 nn2' };
   const switching = { count: 'registered DataNode', is: 'at least 1' };
   const failureOf = async (...timeline: object[]) =>
-    (await play({ cluster: 'quorate/hdfs-ha', timeline }, { executor: 'inline' })).failure?.actual;
+    (await play({ cluster: 'quorate/hdfs-ha-tuned', timeline }, { executor: 'inline' })).failure
+      ?.actual;
 
   const cut = { fault: 'partition', between: ['m4', 'm2'] };
   expect(await failureOf(cut, failOver, { wait: '5s' }, { expect: WHOLE })).toContain(
@@ -42,7 +44,7 @@ test('a DataNode that is switching to the new NameNode is ready, unless it canno
 
   const { failure } = await play(
     {
-      cluster: 'quorate/hdfs-ha',
+      cluster: 'quorate/hdfs-ha-tuned',
       sometimes: switching,
       timeline: [
         failOver,
@@ -73,7 +75,7 @@ test.each([
     { expect: WHOLE, within: '1m' },
     { expect: [{ count: `active ${role}`, is: 1 }, { cluster: 'serving' }] },
   ];
-  (await play({ cluster: `quorate/${name}`, timeline }, STRICT)).expectPassed();
+  (await play({ cluster: tunedName(`quorate/${name}`), timeline }, STRICT)).expectPassed();
 });
 
 async function afterPartition(

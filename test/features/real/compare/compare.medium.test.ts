@@ -171,7 +171,8 @@ never: { event: zookeeper/delivered }
   );
 
   it('releases for which no JDK can be found are named beside whatever else is missing', async () => {
-    const cluster = '{ extends: quorate/hdfs-ha, software: { zookeeper: 3.10.0, hadoop: 2.10.2 } }';
+    const cluster =
+      '{ extends: quorate/hdfs-ha-tuned, software: { zookeeper: 3.10.0, hadoop: 2.10.2 } }';
     writeFileSync(join(folder, 'a.yaml'), `name: a\ncluster: ${cluster}\ntimeline: [{ wait: 1s }]`);
     const bare = { PATH: folder, XDG_CACHE_HOME: folder };
 

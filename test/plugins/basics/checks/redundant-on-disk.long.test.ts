@@ -51,7 +51,9 @@ test('DataNodes and JournalNodes need their `VERSION` files', async () => {
   const remove = { host: 'd1', run: 'rm /root/hdfs/datanode/current/VERSION' };
   expect(await lastSaw(ONE_NAMENODE, remove, REDUNDANT)).toContain('VERSION is missing');
   const overwrite = { host: 'm3', run: `echo x > ${JOURNAL}/VERSION` };
-  expect(await lastSaw('quorate/hdfs-ha', overwrite, REDUNDANT)).toContain('VERSION is corrupt');
+  expect(await lastSaw('quorate/hdfs-ha-tuned', overwrite, REDUNDANT)).toContain(
+    'VERSION is corrupt',
+  );
 });
 
 test('a DataNode must be able to write to its volume', async () => {
@@ -107,7 +109,7 @@ test('old snapshots and logs of ZooKeeper may be purged', async () => {
 test('a JournalNode needs its segments, except those before the checkpoints', async () => {
   const roll = { host: 'c1', run: 'hdfs dfs -mkdir /a; hdfs dfsadmin -rollEdits' };
   const clean = { host: 'm3', run: `rm ${JOURNAL}/edits_0*` };
-  expect(await lastSaw('quorate/hdfs-ha', roll, clean, REDUNDANT)).toMatch(
+  expect(await lastSaw('quorate/hdfs-ha-tuned', roll, clean, REDUNDANT)).toMatch(
     /JournalNode on m3 as in sync, but .*edits_0.* is missing/,
   );
 
@@ -116,13 +118,15 @@ test('a JournalNode needs its segments, except those before the checkpoints', as
   };
   const old = { host: 'm3', run: `rm $(ls ${JOURNAL}/edits_0* | head -1)` };
   expect(
-    await lastSaw({ extends: 'quorate/hdfs-ha', conf }, roll, { wait: '4m' }, old, REDUNDANT),
+    await lastSaw({ extends: 'quorate/hdfs-ha-tuned', conf }, roll, { wait: '4m' }, old, REDUNDANT),
   ).toBeUndefined();
 });
 
 test('a JournalNode needs the segment that it is writing', async () => {
   const empty = { host: 'm3', run: `truncate -s 8 ${JOURNAL}/edits_inprogress_*` };
-  expect(await lastSaw('quorate/hdfs-ha', empty, REDUNDANT)).toContain('is corrupt or unreadable');
+  expect(await lastSaw('quorate/hdfs-ha-tuned', empty, REDUNDANT)).toContain(
+    'is corrupt or unreadable',
+  );
 });
 
 test.each([
@@ -136,7 +140,7 @@ test.each([
     stdin: "create 't', 'f'\nput 't', 'a', 'f:q', 'v'\nflush 't'\n",
   };
   const remove = { host: 'c1', run: `hdfs dfs -rm -r '${path}'` };
-  expect((await lastSaw('quorate/hbase', store, remove, REDUNDANT)) ?? '').toMatch(saw);
+  expect((await lastSaw('quorate/hbase-tuned', store, remove, REDUNDANT)) ?? '').toMatch(saw);
 });
 
 test('a cloned table needs the archived file to which it links', async () => {
@@ -144,14 +148,14 @@ test('a cloned table needs the archived file to which it links', async () => {
     "create 't', 'f'\nput 't', 'a', 'f:q', 'v'\nsnapshot 't', 's'\nclone_snapshot 's', 'c'\ndisable 't'\ndrop 't'\n";
   const clone = { host: 'c1', run: 'hbase shell -n', stdin };
   const remove = (path: string) => ({ host: 'c1', run: `hdfs dfs -rm -r /hbase/${path}` });
-  expect(await lastSaw('quorate/hbase', clone, remove('oldWALs'), REDUNDANT)).toBeUndefined();
-  expect(await lastSaw('quorate/hbase', clone, remove('archive/data'), REDUNDANT)).toContain(
+  expect(await lastSaw('quorate/hbase-tuned', clone, remove('oldWALs'), REDUNDANT)).toBeUndefined();
+  expect(await lastSaw('quorate/hbase-tuned', clone, remove('archive/data'), REDUNDANT)).toContain(
     'is missing',
   );
 });
 
 test('HBase must be able to read its files', async () => {
-  const cluster = { extends: 'quorate/hbase', 'service-accounts': true };
+  const cluster = { extends: 'quorate/hbase-tuned', 'service-accounts': true };
   const lockOut = { host: 'c1', run: 'HADOOP_USER_NAME=hdfs hdfs dfs -chown -R hdfs /hbase' };
   expect(await lastSaw(cluster, REDUNDANT, lockOut, REDUNDANT)).toContain(
     'is corrupt or unreadable',
@@ -164,7 +168,7 @@ test.each([
 ])('HBase has lost a file after `%s`', async (run) => {
   const stdin = "create 't', 'f'\nput 't', 'a', 'f:q', 'v'\nflush 't'\n";
   const store = { host: 'c1', run: 'hbase shell -n', stdin };
-  expect(await lastSaw('quorate/hbase', store, { host: 'c1', run }, REDUNDANT)).toContain(
+  expect(await lastSaw('quorate/hbase-tuned', store, { host: 'c1', run }, REDUNDANT)).toContain(
     'no other could recover them',
   );
 });

@@ -15,7 +15,7 @@ test('JournalNodes and the standby restart behind the gate, and no NameNode abor
     gate,
   ];
   const run = await play({
-    cluster: 'quorate/hdfs-ha',
+    cluster: 'quorate/hdfs-ha-tuned',
     never: { event: 'hdfs-ha/aborted' },
     timeline: [
       gate,
@@ -91,7 +91,7 @@ test('a voter that is in zoo.cfg but on no host is missed', async () => {
 test('an observer is no standby', async () => {
   const observe = 'yes | hdfs haadmin -transitionToObserver --forcemanual nn2';
   const run = await play({
-    cluster: 'quorate/hdfs-ha',
+    cluster: 'quorate/hdfs-ha-tuned',
     timeline: [{ host: 'c1', run: observe }, { expect: redundant }],
   });
   expect(run.expectFailed().actual).toContain('no NameNode on m1, m2 is a standby');
@@ -149,7 +149,7 @@ test.each([
 
 test('a JournalNode that answers late is not in sync', async () => {
   const run = await play({
-    cluster: 'quorate/hdfs-ha',
+    cluster: 'quorate/hdfs-ha-tuned',
     timeline: [
       { fault: 'delay', by: '3s', between: ['m1', 'm3'], ports: [8485] },
       { host: 'c1', run: 'hdfs dfs -mkdir /a' },
@@ -223,7 +223,7 @@ test.each([
 test('a standby must find its JournalNodes', async () => {
   const edits = { 'dfs.namenode.shared.edits.dir': 'qjournal://m1:8458;m2:8458;m3:8485/main' };
   const run = await play({
-    cluster: 'quorate/hdfs-ha',
+    cluster: 'quorate/hdfs-ha-tuned',
     let: { spare: 'standby NameNode' },
     timeline: [
       { configure: 'hdfs-site.xml', host: 'spare', set: edits },

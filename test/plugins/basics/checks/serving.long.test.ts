@@ -114,5 +114,7 @@ test('HBase needs the region of hbase:meta, but no master', async () => {
 
 test('a role that holds no files is refused with the one that does', async () => {
   const timeline = [{ fault: 'kill', process: 'NameNode of /a' }];
-  await expect(play({ cluster: 'quorate/hdfs-ha', timeline })).rejects.toThrow('DataNode of /a');
+  await expect(play({ cluster: 'quorate/hdfs-ha-tuned', timeline })).rejects.toThrow(
+    'DataNode of /a',
+  );
 });

@@ -80,7 +80,7 @@ test('only the scripts that use a missing figure get a note', async () => {
     { host: 'm1', write: `/tmp/${at}.sh`, content: `${script}\necho end\n` },
     { host: 'm1', run: `bash /tmp/${at}.sh`, expect: { contains: 'end' } },
   ]);
-  const played = await play({ cluster: 'quorate/hdfs-ha', timeline }, { executor: 'inline' });
+  const played = await play({ cluster: 'quorate/hdfs-ha-tuned', timeline }, { executor: 'inline' });
 
   const { vacuous, caveats = [] } = played.expectPassed().result;
   const notes = vacuous.filter(({ code }) => code === 'check/script-incomplete');

@@ -8,7 +8,7 @@ async function expectPass(cluster: string, timeline: object[]): Promise<void> {
 }
 
 const changeJournal = (command: string) =>
-  expectPass('quorate/hdfs-ha', [
+  expectPass('quorate/hdfs-ha-tuned', [
     {
       host: 'm3',
       run: `hdfs --daemon stop journalnode\ncd /root/hdfs/journalnode/main\n${command}`,
@@ -44,7 +44,7 @@ test('epochs begin again below another parent znode', async () => {
   const host = ['m1', 'm2'];
   const led = { expect: { count: 'active ResourceManager', is: 1 }, within: '1m' };
   const stop = { host, run: 'yarn --daemon stop resourcemanager' };
-  await expectPass('quorate/yarn-ha', [
+  await expectPass('quorate/yarn-ha-tuned', [
     stop,
     { heal: 'daemons' },
     led,
@@ -58,7 +58,7 @@ test('epochs begin again below another parent znode', async () => {
 
 test('ResourceManagers that run together must share their state store', async () => {
   const led = { expect: { count: 'active ResourceManager', is: 1 }, within: '1m' };
-  const played = expectPass('quorate/yarn-ha', [
+  const played = expectPass('quorate/yarn-ha-tuned', [
     { host: ['m1', 'm2'], run: 'yarn --daemon stop resourcemanager' },
     { host: 'm1', run: 'yarn --daemon start resourcemanager' },
     led,

@@ -1,5 +1,6 @@
 /** Draws quiet damage, which no daemon shows at once, and then tests what a health check promises if it still holds. */
 
+import { tunedName } from '../../../../core/scenario/named-clusters.ts';
 import { Dice, when } from '../../draw/dice.ts';
 import type { Role, YamlMap } from '../../draw/model.ts';
 import { GATE, type HealthCase } from '../draw.ts';
@@ -63,7 +64,10 @@ export function drawDamageCase(seed: number, index: number): HealthCase {
     ...useCluster(shipped),
   ];
 
-  const cluster = { extends: `quorate/${shipped.name}`, 'service-accounts': hasAccounts };
+  const cluster = {
+    extends: tunedName(`quorate/${shipped.name}`),
+    'service-accounts': hasAccounts,
+  };
   const name = `damage-${seed}-${index}`;
   return { law, name, scenario: { name, seed: dice.int(1, 1_000_000), cluster, timeline } };
 }

@@ -1,5 +1,6 @@
 /** Lists each fault on each role of the shipped clusters. After the heal, the recommended health check must pass. */
 
+import { tunedName } from '../../../../core/scenario/named-clusters.ts';
 import { Dice } from '../../draw/dice.ts';
 import type { Role, YamlMap } from '../../draw/model.ts';
 import { type Play, writeInto } from '../../try-combination.ts';
@@ -39,7 +40,7 @@ export function singleFaults(seed: number): SingleFault[] {
         const head = {
           name,
           seed,
-          cluster: `quorate/${shipped.name}`,
+          cluster: tunedName(`quorate/${shipped.name}`),
           uptime: `${dice.int(1, 60)}s`,
           let: { victim: `${state || 'any'} ${role}` },
         };
