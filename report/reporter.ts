@@ -40,10 +40,6 @@ export interface RunInfo {
   readonly fingerprints?: Readonly<Record<string, string>> | undefined;
   /** With `run`: the hosts of a scenario, with the roles that its cluster gives them. */
   readonly hostsOf?: (scenario: ScenarioRef) => readonly HostRoles[] | undefined;
-  /** With `run`: the named clusters in use whose keys replace defaults of the software. */
-  readonly tunedClusters?: readonly string[];
-  /** Whether an earlier run in this project has said that they are tuned. */
-  readonly isTuningKnown?: boolean;
   /** With `--why`. */
   readonly findsCauses?: boolean;
   /** Notes about the selection, as sentences. */

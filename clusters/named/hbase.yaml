@@ -7,15 +7,3 @@ hosts:
   m3: { roles: [QuorumPeerMain, JournalNode, DataNode, HRegionServer] }
   m4: { roles: [DataNode, HRegionServer] }
   c1: {} # a host without roles is a client
-# Tuned from here on, to lose less data and recover sooner than by default. `quorate/hbase-defaults` ends here.
-network: { unreachable: neighbour } # a host without power is reported after 3 s
-conf:
-  core-site.xml:
-    ipc.client.rpc-timeout.ms: 60000 # by default, a call to a dead host never ends
-  hdfs-site.xml:
-    dfs.datanode.synconclose: true # closed files survive a power cut
-    dfs.client.socket-timeout: 10000 # default: 60000
-    dfs.namenode.avoid.read.stale.datanode: true
-    dfs.namenode.avoid.write.stale.datanode: true
-  hbase-site.xml:
-    zookeeper.session.timeout: 30000 # default: 90000

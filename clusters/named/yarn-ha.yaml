@@ -7,18 +7,3 @@ hosts:
   m3: { roles: [QuorumPeerMain, JournalNode, DataNode, NodeManager] }
   m4: { roles: [DataNode, NodeManager] }
   c1: {} # a host without roles is a client
-# Tuned from here on, to lose less data and recover sooner than by default. `quorate/yarn-ha-defaults` ends here.
-network: { unreachable: neighbour } # a host without power is reported after 3 s
-conf:
-  core-site.xml:
-    ipc.client.rpc-timeout.ms: 60000 # by default, a call to a dead host never ends
-  hdfs-site.xml:
-    dfs.datanode.synconclose: true # closed files survive a power cut
-    dfs.client.socket-timeout: 10000 # default: 60000
-    dfs.namenode.avoid.read.stale.datanode: true
-    dfs.namenode.avoid.write.stale.datanode: true
-  yarn-site.xml:
-    yarn.nm.liveness-monitor.expiry-interval-ms: 30000 # default: 600000
-    yarn.am.liveness-monitor.expiry-interval-ms: 60000 # default: 600000
-    # After a failover, healthy processes must find the new ResourceManager before they expire.
-    yarn.resourcemanager.connect.retry-interval.ms: 2000 # default: 30000

@@ -18,7 +18,7 @@ import { PluginList } from './load/plugin-list.ts';
 import { type ParsedYaml, readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
 import type { ClusterModel } from './model.ts';
-import { CLUSTER_NAMES, NAME_PREFIX } from './named-clusters.ts';
+import { CLUSTER_NAMES, isClusterName, NAME_PREFIX } from './named-clusters.ts';
 import {
   type ImportedSource,
   importedDirectoryOf,
@@ -96,10 +96,14 @@ export interface LoadContext {
   readonly params: ReadonlyMap<string, string>;
   /** Absent in a browser, whose page has the files that the import wrote. */
   readonly importSource?: SourceImporter | undefined;
+  /** For a scenario of an earlier release: returns today's name of a built-in cluster, and any other name as it is. */
+  readonly renameBuiltIn?: (name: string) => string;
 }
 
 interface MergedCluster {
   readonly map: MapNode;
+  /** The built-in cluster at the end of the chain of `extends`. */
+  readonly builtIn?: string | undefined;
   readonly imported?: ImportedSource | undefined;
 }
 
@@ -144,7 +148,7 @@ export class ClusterLoader {
     const merged = await this.#extended([map], chain, layers);
     if (!merged) return undefined;
 
-    const { imported } = merged;
+    const { builtIn, imported } = merged;
     const extended = layers.applyTo(merged.map);
     const plugins = await this.#loadPlugins(extended);
     if (!plugins) return undefined;
@@ -194,6 +198,7 @@ export class ClusterLoader {
       const cluster = {
         model: {
           ...model,
+          ...(builtIn && { builtIn }),
           ...(imported?.unsettled && { unsettled: imported.unsettled }),
           ...(maxTime !== undefined && { limits: { ...model.limits, time: maxTime } }),
         },
@@ -230,7 +235,10 @@ export class ClusterLoader {
   ): Promise<MergedCluster | undefined> {
     const [map] = maps;
     if (entryOf(map, 'source')) return this.#corrected(maps, layers);
-    if (!entryOf(map, 'extends')) return layers.add(map) ? { map } : undefined;
+    if (!entryOf(map, 'extends')) {
+      const builtIn = [map.at.file].find(isClusterName);
+      return layers.add(map) ? { map, builtIn } : undefined;
+    }
 
     const [path] = scalarsAt(map, 'extends', this);
     const baseFile = path && this.#clusterFile(path, chain);
@@ -290,8 +298,9 @@ export class ClusterLoader {
   }
 
   #clusterFile({ text: path, at }: ScalarNode, chain: readonly string[]) {
-    const { sources, known } = this.context;
-    const file = sources.resolveCluster(at.file, path);
+    const { sources, known, renameBuiltIn } = this.context;
+    const resolved = sources.resolveCluster(at.file, path);
+    const file = renameBuiltIn?.(resolved) ?? resolved;
     if (chain.includes(file)) {
       const cycle = [...chain.slice(chain.indexOf(file)), file].join(' → ');
       return report(this, 'cluster/cyclic-extends', { chain: cycle }, at);

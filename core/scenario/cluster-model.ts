@@ -14,7 +14,7 @@ import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/section
 /** How to run a finding. `saved-finding.ts` derives this from the format of its file. */
 export interface SavedFinding {
   /** Only for fingerprints. Decisions read the other fields. */
-  readonly format: 1 | 2;
+  readonly format: 1 | 2 | 3;
   /** Whether a run notes a step that no longer has an effect. */
   readonly notesMissedSteps: boolean;
   /** Maps a method to the name that it shared with another method, so that `nth` counts calls to both. */
@@ -32,8 +32,8 @@ export type RestartPolicy = Values<typeof RESTART_POLICY_OPTIONS>;
 
 export interface ClusterModel extends ClusterPlan {
   readonly file: string;
-  /** The named cluster whose keys replace defaults of the software here, if any. */
-  readonly tunedBy?: string;
+  /** The name of the built-in cluster that this one is or extends, if any. */
+  readonly builtIn?: string;
   /** Set if the scenario is a finding that `quorate explore` has saved. */
   readonly finding?: SavedFinding;
   /** The properties that plugins added even though the user's configuration already assigns every daemon to a host. */

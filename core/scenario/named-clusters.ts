@@ -4,25 +4,18 @@ import files from '../../clusters/named/texts.json' with { type: 'json' };
 
 export const NAME_PREFIX = 'quorate/';
 
-/** The comment below which a file departs from the defaults of the software. */
-const TUNING = '# Tuned from here on';
-
 export const CLUSTER_NAMES = Object.keys(files).map((name) => NAME_PREFIX + name);
 
 const TEXTS = new Map<string, string>();
 for (const [file, text] of Object.entries(files)) {
   const name = NAME_PREFIX + file;
   TEXTS.set(name, text);
-  if (text.includes(TUNING)) TEXTS.set(untunedName(name), text.slice(0, text.indexOf(TUNING)));
+  // A cluster that has a tuned variant can also be named by what sets it apart from that.
+  if (`${file}-tuned` in files) TEXTS.set(`${name}-defaults`, text);
 }
 
 export function isClusterName(text: string): boolean {
   return TEXTS.has(text);
-}
-
-/** The name of the cluster with the same hosts and the defaults of the software. */
-export function untunedName(name: string): string {
-  return `${name}-defaults`;
 }
 
 /** The name of a cluster's tuned variant, or its own name if it has none, as ZooKeeper's. */

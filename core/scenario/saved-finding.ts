@@ -1,13 +1,13 @@
 /** A scenario that `quorate explore` has saved must keep showing its bug in later releases. */
 
-import type { LoadedCluster } from './cluster-loader.ts';
+import { ClusterCache, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
 import type { SavedFinding } from './cluster-model.ts';
+import { tunedName } from './named-clusters.ts';
 
 /** Every finding's file begins with this text. Files without it are never overwritten. */
 export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
 
-/** Findings of releases up to 0.1.4 name no format, and count as format 1. */
-export const FINDING_HEADING = `${FINDING_FILE_PREFIX} (format 2)`;
+export const FINDING_HEADING = headingOf(3);
 
 export const FINDING_BY_FORMAT: Readonly<Record<SavedFinding['format'], SavedFinding>> = {
   1: {
@@ -19,15 +19,35 @@ export const FINDING_BY_FORMAT: Readonly<Record<SavedFinding['format'], SavedFin
     },
   },
   2: { format: 2, notesMissedSteps: true },
+  3: { format: 3, notesMissedSteps: true },
 };
+
+/** Up to format 2, the plain name of a built-in cluster meant the tuned one. */
+export function contextOfFinding(context: LoadContext, fileText: string): LoadContext {
+  const format = findingFormatOf(fileText);
+  if (format === undefined || format > 2) return context;
+  // Other scenarios may load the same cluster files, and must get them on the defaults.
+  return { ...context, known: new ClusterCache(), renameBuiltIn: tunedName };
+}
 
 /** If the file is a finding, sets its cluster up as the release that saved it did. */
 export function withFindingFormat(cluster: LoadedCluster, fileText: string): LoadedCluster {
-  const hasLine = (start: string) => `\n${fileText.trimStart()}`.includes(`\n${start}`);
-  if (!hasLine(FINDING_FILE_PREFIX)) return cluster;
+  const format = findingFormatOf(fileText);
+  if (format === undefined) return cluster;
   const { model } = cluster;
-  const finding = FINDING_BY_FORMAT[hasLine(FINDING_HEADING) ? 2 : 1];
+  const finding = FINDING_BY_FORMAT[format];
   // Findings name their `write-back`, except those of releases up to 0.1.2, whose disks wrote nothing back.
   const { writeBack = 'never' } = model.disk;
   return { ...cluster, model: { ...model, finding, disk: { ...model.disk, writeBack } } };
+}
+
+/** Undefined if the file is no finding. Findings of releases up to 0.1.4 name no format, and count as format 1. */
+function findingFormatOf(fileText: string): SavedFinding['format'] | undefined {
+  const hasLine = (start: string) => `\n${fileText.trimStart()}`.includes(`\n${start}`);
+  if (!hasLine(FINDING_FILE_PREFIX)) return undefined;
+  return Object.values(FINDING_BY_FORMAT).find(({ format }) => hasLine(headingOf(format)))?.format ?? 1;
+}
+
+function headingOf(format: SavedFinding['format']): string {
+  return `${FINDING_FILE_PREFIX} (format ${format})`;
 }

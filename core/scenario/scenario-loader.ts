@@ -8,7 +8,7 @@ import { cellTitle, matrixAxisValues, mergeProblems, readMatrix } from './expand
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
 import type { ScenarioModel } from './model.ts';
-import { withFindingFormat } from './saved-finding.ts';
+import { contextOfFinding, withFindingFormat } from './saved-finding.ts';
 import { readScenario } from './validate/scenario.ts';
 import type { StepSources } from './validate/scope-context.ts';
 import { entryOf } from './validate/shape.ts';
@@ -124,8 +124,9 @@ function cachedClusterLoader(file: string, context: LoadContext) {
   return async (node: SourceNode, problems: Problem[]) => {
     if (!loaded.has(node)) {
       const clusterProblems: Problem[] = [];
-      const cluster = await new ClusterLoader(context, clusterProblems).clusterOf(file, node);
       const text = context.sources.texts.get(file) ?? '';
+      const loader = new ClusterLoader(contextOfFinding(context, text), clusterProblems);
+      const cluster = await loader.clusterOf(file, node);
       loaded.set(node, { cluster: cluster && withFindingFormat(cluster, text), clusterProblems });
     }
     const { cluster, clusterProblems } = loaded.get(node)!;

@@ -31,7 +31,7 @@ import { matrixTables } from '../summary/matrix.ts';
 import { formatMatrixTable } from '../summary/matrix-table.ts';
 import { formatMeasureTable } from '../summary/measures.ts';
 import { formatNextSteps, formatTakeovers } from '../summary/next-steps.ts';
-import { formatRoles, formatTuning } from '../summary/roles.ts';
+import { formatRoles } from '../summary/roles.ts';
 import { formatSeedTable } from '../summary/seed-table.ts';
 import { shortNotes } from '../summary/short-notes.ts';
 import { describeWatches } from '../summary/watches.ts';
@@ -58,9 +58,6 @@ class PrettyReporter extends TextReporter {
   override onRunStart(info: RunInfo): void {
     super.onRunStart(info);
     this.print((info.notes ?? []).map((note) => formatNote(note, this.style)));
-    for (const name of info.tunedClusters ?? [])
-      if (!info.isTuningKnown || this.options.verbose)
-        this.print(formatTuning(name, this.style, this.options.columns));
     this.printSharedHosts(info);
   }
 

@@ -2,7 +2,6 @@
 
 import { hostNames } from '../../core/base/util/host-names.ts';
 import { unique } from '../../core/base/util/lists.ts';
-import { untunedName } from '../../core/scenario/named-clusters.ts';
 import type { HostRoles } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
 import { packLines } from '../text/width.ts';
@@ -12,10 +11,6 @@ const USUAL_COLUMNS = 80;
 /** A longer list of hosts is cut short. */
 const MAX_NAMES = 6;
 const MIN_HOSTS_IN_RANGE = 4;
-
-/** What the built-in clusters change. A test compares it with their files. */
-const TUNING =
-  'syncs closed files to disk, uses shorter timeouts, avoids stale DataNodes, and detects powered-off hosts sooner';
 
 export function formatRoles(
   hosts: readonly HostRoles[],
@@ -44,14 +39,6 @@ function hostsByRole(hosts: readonly HostRoles[]): [role: string, hosts: HostRol
   const idleHosts = hosts.filter(({ roles }) => roles.length === 0);
   if (idleHosts.length > 0) groups.push(['no daemon', idleHosts]);
   return groups;
-}
-
-/** Warns that a built-in cluster overrides the software's defaults, and names its untuned variant. */
-export function formatTuning(name: string, style: Style, columns = USUAL_COLUMNS): string[] {
-  const words = `${name} is tuned: it ${TUNING};`.split(' ');
-  const advice = `for the defaults, use \`cluster: ${untunedName(name)}\``;
-  const lines = packLines([...words, advice], ' ', columns - INDENT.length);
-  return lines.map((line) => INDENT + style.dim(line));
 }
 
 /** `m1, m2, m3`, `w1 to w40`, or `a, b, c and 9 more`. */

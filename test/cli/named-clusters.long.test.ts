@@ -1,4 +1,4 @@
-/** What the command line says about a cluster: that it is tuned, its hosts and keys, and only measures of its systems. */
+/** What the command line says about a cluster: its hosts and keys, and only measures of its systems. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,13 +17,12 @@ async function outputOn(cluster: string): Promise<string> {
   return stdout;
 }
 
-test('a run on a tuned cluster shows the line that gives the defaults', async () => {
-  const tuned = await outputOn('{ extends: quorate/hdfs-ha }');
-  expect(tuned).toContain('10000');
-  const [, name = ''] = /for the defaults, use `cluster: (\S+)`/.exec(tuned) ?? [];
-  const plain = await outputOn(name);
-  expect(plain).toContain('60000');
-  expect(plain).not.toContain('tuned');
+test.each([
+  ['quorate/hdfs-ha', '60000'],
+  ['quorate/hdfs-ha-defaults', '60000'],
+  ['quorate/hdfs-ha-tuned', '10000'],
+])('the socket timeout of %s is %s', async (name, timeoutMs) => {
+  expect(await outputOn(name)).toContain(timeoutMs);
 });
 
 test('a system that does not run has no measure', async () => {

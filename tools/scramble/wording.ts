@@ -55,7 +55,6 @@ const DATA_FIELDS = ['symptoms', 'matches', 'among', 'example'];
 const DATA_CONSTANTS: Readonly<Record<string, readonly string[]>> = {
   'report/redaction/secret-mask.ts': ['IDENTIFIERS', 'TEXT_FIELDS', 'COMMON_WORDS'],
   'core/scenario/misspelt-command.ts': ['SHELL_WORDS'],
-  'core/scenario/named-clusters.ts': ['TUNING'],
   'core/workers/built-in-objects.ts': ['NAMESPACES'],
   'features/import/sources/compose-fields.ts': ['FOLLOWED', 'WITHOUT_EFFECT'],
 };

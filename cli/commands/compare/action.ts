@@ -1,11 +1,11 @@
 /** Implements `quorate compare`: compares the selected scenarios one at a time, and prints totals. */
 
 import type { Command } from 'commander';
-import { lazy } from '../../../core/base/util/lazy.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { LoadOptions } from '../../../features/import/load-project.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
 import {
+  type FormerCluster,
   findFormerScenario,
   formerClusterTexts,
 } from '../../../features/real/compare/upgrade/legacy-clusters.ts';
@@ -60,9 +60,12 @@ export async function compareCommand(
   if (problems.length + errors.length > 0) return USAGE_EXIT;
 
   const scenarios = runs.map(({ scenario }) => scenario);
-  const loadOnFormerClusters = lazy(() =>
-    selectOnFormerClusters(targets, flags, loadOptions, scenarios.length),
-  );
+  const formerScenarios = new Map<string, Promise<ScenarioModel[]>>();
+  const loadOnFormerCluster = (cluster: FormerCluster) =>
+    formerScenarios.getOrInsertComputed(JSON.stringify(cluster), () => {
+      const formerOptions = { ...loadOptions, texts: formerClusterTexts(cluster) };
+      return selectAgain(targets, flags, formerOptions, scenarios.length);
+    });
 
   await using pool = new RunPool(1, 'inline');
   const mask = maskOfFiles(loaded);
@@ -75,7 +78,7 @@ export async function compareCommand(
   const context = { pool, real: realRuns?.real, save: flags.save ?? false, onProgress };
 
   for (const [at, scenario] of scenarios.entries()) {
-    const loadFormer = async () => (await loadOnFormerClusters())[at];
+    const loadFormer = async (cluster: FormerCluster) => (await loadOnFormerCluster(cluster))[at];
     const planned = realRuns?.planned[at] ?? (await planSavedRun(scenario, loadFormer, pool));
     const comparison = mask.inData(
       isPlan(planned) ? await compareScenario(planned, context) : planned,
@@ -98,14 +101,14 @@ function checkConflicts({ save, saved, keepLogs }: CompareFlags): void {
     throwConflict('--keep-logs', '--saved', 'a saved outcome has no logs');
 }
 
-/** Loads the selected scenarios again, on the earlier definitions of the built-in clusters. */
-async function selectOnFormerClusters(
+/** Loads the selected scenarios again, with other options. */
+async function selectAgain(
   targets: RunTargets,
   flags: CompareFlags,
   options: LoadOptions,
   expectedCount: number,
 ): Promise<ScenarioModel[]> {
-  const loaded = await loadProject(targets.paths, { ...options, texts: formerClusterTexts() });
+  const loaded = await loadProject(targets.paths, options);
   const { runs } = selectRuns(loaded, { ...flags, targets });
 
   // The scenarios are paired by position, so none may be missing.
@@ -126,7 +129,7 @@ async function printComparison(
 /** Simulates the cluster on which the saved outcome ran, even if a built-in cluster has changed since. */
 async function planSavedRun(
   scenario: ScenarioModel,
-  loadFormer: () => Promise<ScenarioModel | undefined>,
+  loadFormer: (cluster: FormerCluster) => Promise<ScenarioModel | undefined>,
   pool: RunPool,
 ): Promise<ComparisonPlan | ScenarioComparison> {
   const former = await findFormerScenario(scenario, loadFormer);

@@ -141,9 +141,13 @@ function describeSharedFailure(
 
 function formatFormerCluster({ formerCluster }: ScenarioComparison): string[] {
   if (!formerCluster) return [];
-  const { name, lacks } = formerCluster;
+  const { name, tunedName, lacks } = formerCluster;
+  const differences = [
+    ...(tunedName ? [`was tuned like ${tunedName}`] : []),
+    ...lacks.map((key) => `did not set ${key}`),
+  ];
   return [
-    `both sides ran on an earlier ${name}, which did not set ${lacks.join(', ')}`,
+    `both sides ran on an earlier ${name}, which ${differences.join(', but ')}`,
     'the current cluster was not compared; save the outcome again to confirm it',
   ];
 }

@@ -15,7 +15,6 @@ import type { Invocation } from './invocation.ts';
 import { decidingSettings } from './run-arguments.ts';
 import { executorOf } from './settings.ts';
 import { fingerprintScenarios } from './shard.ts';
-import { claimTuningNotice } from './tuning-notice.ts';
 
 const DEFAULT_SEED = 1;
 
@@ -23,10 +22,6 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
   const { flags, settings, uptime, loaded, reporter } = invocation;
   const warnings = unnotedWarnings(loaded.warnings, runs);
   const warned = warningNotes(warnings, loaded.loaded, flags.verbose);
-  const tunedClusters = [
-    ...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? [])),
-  ];
-  const isNews = (cluster: string) => claimTuningNotice(process.cwd(), cluster);
 
   return {
     mode: 'run',
@@ -39,8 +34,6 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
     executor: runs[0] ? executorOf(runs[0].scenario, settings) : settings.executor,
     scenarios: runs.map(scenarioRef),
     hostsOf: hostFinder(runs),
-    tunedClusters,
-    isTuningKnown: !flags.reporter && tunedClusters.filter(isNews).length === 0,
     notes: [...notes, ...warned.notes],
     isNoted: (caveat) => warned.isNoted(caveat),
     isNotedFor: warned.isNoted,

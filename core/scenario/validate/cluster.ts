@@ -13,12 +13,10 @@ import { otherLevelHint } from '../grammar/file-levels.ts';
 import { CLUSTER_KEYS } from '../grammar/index.ts';
 import { belongsUnder } from '../grammar/step-levels.ts';
 import type { ClusterModel } from '../model.ts';
-import { isClusterName } from '../named-clusters.ts';
 import { diskModelOf, rejectServiceDiskOptions } from './disk.ts';
 import { readHosts } from './hosts.ts';
 import { rejectSimulatedLinkOptions } from './isolated-network.ts';
 import { readSiteLatencies } from './locations.ts';
-import { filesWithKeys } from './origins.ts';
 import { type ClusterSource, planHosts } from './plan-hosts.ts';
 import { readSecrets } from './secrets.ts';
 import { DISK_OPTIONS, LIMITS_OPTIONS, NETWORK_OPTIONS } from './sections.ts';
@@ -81,12 +79,10 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   if (isNetworkIsolated) rejectSimulatedLinkOptions(root, reporter);
   if (disk.isolated === false || !hasRealProgram) rejectServiceDiskOptions(root, reporter);
   const siteLatencies = readSiteLatencies(root, network, planned, reporter);
-  const tunedBy = filesWithKeys(source.origins).find(isClusterName);
 
   return {
     name,
     file: source.file,
-    ...(tunedBy && { tunedBy }),
     hosts: planned,
     ...(essentialKeys.length > 0 && { essentialKeys }),
     ...(wiredKeys.length > 0 && { wiredKeys }),

@@ -63,16 +63,6 @@ export function traceKeyOrigins(
   return origins;
 }
 
-/** The source files that have given any key its final value. */
-export function filesWithKeys(origins: ConfOrigins): string[] {
-  const sources = new Set<string>();
-  const files = [...new Set(origins.values())].flatMap((ofHost) => [...ofHost.values()]);
-  for (const keys of files) {
-    for (const origin of keys.values()) if (origin.kind === 'written') sources.add(origin.at.file);
-  }
-  return [...sources];
-}
-
 /** Returns the keys of a text layer with their locations. Deprecated keys get their current names. */
 function keysIn(
   layer: TextLayer,

@@ -31,7 +31,6 @@ const EXCEPTIONS = {
   cluster: [
     'name',
     'plugins',
-    'tunedBy',
     'findingFormat',
     'essentialKeys',
     'wiredKeys',

@@ -151,22 +151,6 @@ test("the README's failure has at most 170 words", async () => {
   expect(screen.match(/\S*\w\S*/g)!.length).toBeLessThanOrEqual(170);
 });
 
-test('the notice about tuning is printed once for a project', async () => {
-  const files = {
-    's.yaml':
-      'cluster: quorate/hdfs-ha-tuned\nstart: configured\ntimeline: [{ host: m1, run: hostname, expect: m1 }]',
-  };
-  const [first, second] = [tempProject(files), tempProject(files)];
-  const environment = { QUORATE_RUN_CACHE: `${first.root}/.cache` };
-  const isPrinted = async (root: string, ...flags: string[]) =>
-    (await quorate(['run', 's.yaml', ...flags], environment, root)).stdout.includes('is tuned');
-
-  expect(await isPrinted(first.root)).toBe(true);
-  expect(await isPrinted(first.root)).toBe(false);
-  expect(await isPrinted(first.root, '-v')).toBe(true);
-  expect(await isPrinted(second.root)).toBe(true);
-});
-
 test('the screen names generated mistakes', async () => {
   const missed: string[] = [];
   let count = 0;

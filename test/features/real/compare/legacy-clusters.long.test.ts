@@ -23,7 +23,8 @@ function compareOn(cluster: string) {
 
 test('the outcome is compared with the cluster on which it ran, and the report says so', async () => {
   const { code, stdout } = await compareOn('quorate/yarn-ha');
-  expect(stdout).toContain(`an earlier quorate/yarn-ha, which did not set ${RETRY_INTERVAL}`);
+  expect(stdout).toContain('an earlier quorate/yarn-ha, which was tuned like quorate/yarn-ha-tuned');
+  expect(stdout).toContain(`did not set ${RETRY_INTERVAL}`);
   expect(stdout).toContain('both sides fail at the same step');
   expect(code).toBe(0);
 });
@@ -35,8 +36,11 @@ test('the outcome is stale if the user sets the property that the cluster has ga
   expect(code).toBe(1);
 });
 
-test('an extended cluster counts as former until its outcome is saved again', async () => {
-  const cluster = { extends: 'quorate/full-stack', hosts: { c2: {} } };
+test.each([
+  { name: 'quorate/hdfs-ha', tunedName: 'quorate/hdfs-ha-tuned', lacks: [] },
+  { name: 'quorate/full-stack-tuned', lacks: [RETRY_INTERVAL] },
+])('a cluster that extends $name counts as former until its outcome is saved again', async (former) => {
+  const cluster = { extends: former.name, hosts: { c2: {} } };
   const timeline = [{ host: 'c2', run: 'hostname', expect: 'c2' }];
   const here = project({ 's.yaml': JSON.stringify({ cluster, timeline }) });
   const saveAndCompare = async (texts?: ReadonlyMap<string, string>) => {
@@ -47,9 +51,9 @@ test('an extended cluster counts as former until its outcome is saved again', as
     const [{ verdict, formerCluster }] = JSON.parse(stdout);
     return { verdict, formerCluster };
   };
-  expect(await saveAndCompare(formerClusterTexts())).toEqual({
+  expect(await saveAndCompare(formerClusterTexts(former))).toEqual({
     verdict: 'same',
-    formerCluster: { name: 'quorate/full-stack', lacks: [RETRY_INTERVAL] },
+    formerCluster: former,
   });
   expect(await saveAndCompare()).toEqual({ verdict: 'same' });
 });
