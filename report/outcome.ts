@@ -14,7 +14,7 @@ import { describeSeed } from '../core/scenario/uptime.ts';
 import { describeCapped } from './failure/capped.ts';
 import type { ScenarioReport } from './reporter.ts';
 import { formatAssumptions, isStopOrder } from './summary/assumptions.ts';
-import { describeDecisiveSync } from './summary/decisive-syncs.ts';
+import { describeDecisiveSettings } from './summary/decisive-settings.ts';
 import { formatReleaseRemarks } from './summary/release-remarks.ts';
 import { describeSurvivedCuts } from './summary/survived-cuts.ts';
 import { sanitizeLine } from './text/clean.ts';
@@ -197,13 +197,12 @@ export function shownCaveats({ caveats = [], isStrict }: ScenarioReport): Caveat
 function fidelityNotes(scenario: ScenarioReport, isWhole: boolean): string[] {
   const caveats = shownCaveats(scenario);
   const cappedTimes = (scenario.capped ?? []).filter(({ isDefault }) => isWhole || !isDefault);
-  const syncs = scenario.decisiveSyncs ?? [];
 
   return [
     ...caveats.map(formatCaveat),
     ...formatAssumptions([scenario], isWhole),
     ...cappedTimes.map((capped) => english(describeCapped(capped))),
-    ...syncs.map((sync) => english(describeDecisiveSync(sync))),
+    ...describeDecisiveSettings(scenario).map(english),
   ];
 }
 

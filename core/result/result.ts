@@ -96,6 +96,8 @@ export interface ScenarioResult {
   readonly capped?: readonly CappedResult[];
   /** The keys that have decided whether data survived a power failure, and with that the verdict. Absent if none. */
   readonly decisiveSyncs?: readonly DecisiveSync[];
+  /** For a failure on a built-in cluster: the settings of its tuned variant with which the run passes. Absent if none. */
+  readonly helpfulTuning?: readonly TunedSetting[];
   /** For a failed run of `assess` or `explore`: the last warnings and errors of all logs. */
   readonly warnings?: readonly string[];
   /** For a cell of a matrix, and a run of `assess`, `rehearse` or `explore`: the daemons that ended by themselves with an error. */
@@ -267,6 +269,11 @@ export interface SyncOfHost {
   readonly effect: SyncEffect;
   readonly host: string;
 }
+
+/** One thing that a tuned cluster sets: a configuration key, or the option `unreachable` of its network. */
+export type TunedSetting =
+  | { readonly file: string; readonly key: string; readonly value: string }
+  | { readonly unreachable: 'silent' | 'neighbour' };
 
 export interface DecisiveSync {
   /** A key that makes a program sync its files, such as `dfs.datanode.synconclose`. */

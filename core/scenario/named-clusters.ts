@@ -1,6 +1,8 @@
 /** The clusters that come with Quorate, such as `quorate/hdfs-ha`: the files of `clusters/named`. */
 
+import { parse } from 'yaml';
 import files from '../../clusters/named/texts.json' with { type: 'json' };
+import type { TunedSetting } from '../result/result.ts';
 
 export const NAME_PREFIX = 'quorate/';
 
@@ -27,4 +29,21 @@ export function tunedName(name: string): string {
 /** The cluster file behind a name. */
 export function namedClusterText(name: string): string {
   return TEXTS.get(name)!;
+}
+
+/** What the tuned variant of a built-in cluster adds to it, with the keys first. Empty for a tuned cluster. */
+export function tuningOf(name: string): TunedSetting[] {
+  const tuned = tunedName(name.replace(/-defaults$/, ''));
+  if (tuned === name) return [];
+
+  const { conf, network }: Tuning = parse(namedClusterText(tuned));
+  const keys = Object.entries(conf).flatMap(([file, values]) =>
+    Object.entries(values).map(([key, value]) => ({ file, key, value: String(value) })),
+  );
+  return [...keys, network];
+}
+
+interface Tuning {
+  readonly conf: Readonly<Record<string, Readonly<Record<string, number | boolean>>>>;
+  readonly network: Extract<TunedSetting, { unreachable: string }>;
 }

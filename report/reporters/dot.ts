@@ -18,7 +18,7 @@ import {
 } from '../outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatAssumptions } from '../summary/assumptions.ts';
-import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
+import { describeDecisiveSettings } from '../summary/decisive-settings.ts';
 import { formatNote } from '../text/style.ts';
 import { TextReporter } from './text-reporter.ts';
 
@@ -74,7 +74,7 @@ class DotReporter extends TextReporter {
     }
 
     this.printCaveats(summary.scenarios);
-    this.printDecisiveSyncs(summary.scenarios);
+    this.printDecisiveSettings(summary.scenarios);
 
     const notes = summary.scenarios.flatMap(locatedNoteLines);
     const distinct = uniqueBy(notes, ({ at }) => `${at.file}:${at.line}:${at.column}`);
@@ -85,9 +85,9 @@ class DotReporter extends TextReporter {
     this.printEnd(summary);
   }
 
-  private printDecisiveSyncs(scenarios: readonly ScenarioReport[]): void {
+  private printDecisiveSettings(scenarios: readonly ScenarioReport[]): void {
     for (const scenario of scenarios) {
-      const texts = (scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english);
+      const texts = describeDecisiveSettings(scenario).map(english);
       this.print(texts.map((text) => formatNote(`${testCaseName(scenario)}: ${text}`, this.style)));
     }
   }

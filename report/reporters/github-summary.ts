@@ -5,7 +5,7 @@ import { drawFailure } from '../failure/failure.ts';
 import { locatedNoteLines, outcomeOf, placedText, summarizeFailure } from '../outcome.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatAssumptions } from '../summary/assumptions.ts';
-import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
+import { describeDecisiveSettings } from '../summary/decisive-settings.ts';
 import { formatReleaseRemarks } from '../summary/release-remarks.ts';
 import { formatOutcomeCounts } from '../summary/totals.ts';
 import { withoutControls } from '../text/clean.ts';
@@ -81,7 +81,7 @@ function tableRow(scenario: ScenarioReport): string {
     ...(failure ? [summarizeFailure(failure)] : []),
     ...formatReleaseRemarks([scenario]),
     ...caveats.map(({ text }) => text),
-    ...(scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english),
+    ...describeDecisiveSettings(scenario).map(english),
     ...formatAssumptions([{ ...scenario, caveats: [] }]),
     ...locatedNoteLines(scenario).map(placedText),
   ];

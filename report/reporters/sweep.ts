@@ -18,7 +18,7 @@ import {
 } from '../outcome.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
-import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
+import { describeDecisiveSettings } from '../summary/decisive-settings.ts';
 import { formatReleaseRemarks } from '../summary/release-remarks.ts';
 import { formatNote, type Style } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';
@@ -76,7 +76,7 @@ export class SweepSummary {
     return [
       ...this.caveats(style),
       ...this.cappedTimes(style),
-      ...this.decisiveSyncs(style),
+      ...this.decisiveSettings(style),
       ...this.locatedNoteLines(style),
       ...formatAssumptions(reports, isVerbose).map((line) => formatNote(line, style)),
       `${badge} ${style.bold(scenarioReport.name)}   ${result}${facts}`,
@@ -131,13 +131,13 @@ export class SweepSummary {
     return configuredTimes.map((time) => formatNote(english(describeCapped(time)), style));
   }
 
-  /** Lists each sync property that decided a verdict, with one example seed. Only the first seeds are tested for it. */
-  private decisiveSyncs(style: Style): string[] {
-    const syncs = this.reports.flatMap(({ seed, decisiveSyncs = [] }) =>
-      decisiveSyncs.map((sync) => ({ seed, sync })),
+  /** Lists each setting that decided a verdict, with one example seed. Only the first seeds are tested for it. */
+  private decisiveSettings(style: Style): string[] {
+    const notes = this.reports.flatMap((report) =>
+      describeDecisiveSettings(report).map((note) => ({ seed: report.seed, text: english(note) })),
     );
-    return uniqueBy(syncs, ({ sync }) => sync.key).map(({ seed, sync }) =>
-      formatNote(`seed ${seed}: ${english(describeDecisiveSync(sync))}`, style),
+    return uniqueBy(notes, ({ text }) => text).map(({ seed, text }) =>
+      formatNote(`seed ${seed}: ${text}`, style),
     );
   }
 

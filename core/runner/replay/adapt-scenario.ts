@@ -1,10 +1,10 @@
-/** Changes the limits, the steps or a key of a scenario for a replay. */
+/** Changes the limits, the steps or the settings of a scenario for a replay. */
 
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-disruptions.ts';
 import { LONG_WATCH_US } from '../../timeline/watch/durations.ts';
-import type { KeepWaiting, Replay, SwitchSync } from './replay.ts';
+import type { KeepWaiting, Reconfigure, Replay } from './replay.ts';
 import { fileOfKey, withKey } from './with-key.ts';
 
 export function adaptScenario(
@@ -24,27 +24,29 @@ export function adaptScenario(
     case 'await-jobs':
       // Leaves room for the shorter waits before and after the longest sleep.
       return { ...withLongerRun(scenario, 2 * LONGEST_JOB_SLEEP_US), awaitsJobs: true };
-    case 'switch-sync':
-      return switchSync(scenario, replay, registry);
+    case 'reconfigure':
+      return reconfigure(scenario, replay, registry);
     case 'run-clients':
     case 'pause':
       return scenario;
   }
 }
 
-function switchSync(
+function reconfigure(
   scenario: ScenarioModel,
-  { key, isSynced, losesNothing }: SwitchSync,
+  { keys, network, losesNothing }: Reconfigure,
   registry: Registry,
 ): ScenarioModel {
-  const file = fileOfKey(registry, key);
-  // A user's plugin may name a key that it has not declared. The replay then shows no difference.
-  const changed = file
-    ? withKey(scenario, registry, { file, key, value: String(isSynced) })
-    : scenario;
-  if (!losesNothing) return changed;
+  let changed = scenario;
+  for (const [key, value] of Object.entries(keys)) {
+    const file = fileOfKey(registry, key);
+    // A user's plugin may name a key that it has not declared. The replay then shows no difference.
+    if (file) changed = withKey(changed, registry, { file, key, value });
+  }
+
   const { cluster } = changed;
-  return { ...changed, cluster: { ...cluster, disk: { ...cluster.disk, writeBack: 0 } } };
+  const disk = losesNothing ? { ...cluster.disk, writeBack: 0 } : cluster.disk;
+  return { ...changed, cluster: { ...cluster, disk, network: { ...cluster.network, ...network } } };
 }
 
 function keepWaiting(

@@ -5,13 +5,14 @@
 
 import type { ScenarioResult } from '../../result/result.ts';
 import type { StepResult } from '../../result/step.ts';
+import type { ClusterModel } from '../../scenario/model.ts';
 import type { TimeLimit } from '../../scenario/step-parts.ts';
 import type { Instant } from '../../timeline/temporal/client-moments.ts';
 import type { Experiment, WatchEvidence } from '../../timeline/watch/experiment.ts';
 import type { WatchRecord } from '../../timeline/watch/record.ts';
 import { SILENT } from '../plugin-console.ts';
 
-export type Replay = KeepWatching | KeepWaiting | AwaitJobs | RunClients | Pause | SwitchSync;
+export type Replay = KeepWatching | KeepWaiting | AwaitJobs | RunClients | Pause | Reconfigure;
 
 /**
  * Keeps recording checks after they have passed, so that `judgeWatches` can tell whether they would have stayed true.
@@ -51,14 +52,15 @@ export interface Pause {
   readonly next: 'pause';
 }
 
-/** Runs from the start with another value of a key that makes programs sync their files. */
-export interface SwitchSync {
+/** Runs from the start with other settings. */
+export interface Reconfigure {
   readonly until: 'start';
-  readonly next: 'switch-sync';
-  readonly key: string;
-  readonly isSynced: boolean;
+  readonly next: 'reconfigure';
+  /** The values of configuration keys, on all hosts. */
+  readonly keys: Readonly<Record<string, string>>;
+  readonly network?: Partial<ClusterModel['network']>;
   /** Lets all unsynced data survive a power failure. */
-  readonly losesNothing: boolean;
+  readonly losesNothing?: boolean;
 }
 
 /** Replays one particular run. */

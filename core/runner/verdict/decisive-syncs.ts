@@ -11,7 +11,7 @@ interface SyncVariant {
   readonly losesNothing?: boolean;
 }
 
-/** The experiment can double the time of a run, so a sweep makes it only for this many seeds. */
+/** Experiments with settings multiply the time of a run, so a sweep makes them only for this many seeds. */
 const EXPLAINED_SEEDS = 3;
 
 export function isExplainedSeed(seed: number, seeds: readonly number[] = []): boolean {
@@ -48,7 +48,7 @@ async function hostsOfDecisiveLoss(
   replay: Replayer,
 ): Promise<string[]> {
   const replayWith = ({ isSynced, losesNothing = false }: SyncVariant) =>
-    replay({ until: 'start', next: 'switch-sync', key, isSynced, losesNothing });
+    replay({ until: 'start', next: 'reconfigure', keys: { [key]: String(isSynced) }, losesNothing });
   // `passesIfSynced` is true if the original run has already shown that. Otherwise, a replay must show it.
   if (!passesIfSynced && !(await replayWith({ isSynced: true })).passed) return [];
 
@@ -64,6 +64,6 @@ async function hostsOfDecisiveLoss(
 }
 
 /** Whether a check has failed in a way that replays can be compared on. They do not judge `sometimes`. */
-function hasFailedCheck({ failure }: ScenarioResult): boolean {
+export function hasFailedCheck({ failure }: ScenarioResult): boolean {
   return failure?.exit === 1 && failure.kind !== 'sometimes' && suitsExperiment(failure);
 }

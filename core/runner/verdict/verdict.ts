@@ -51,6 +51,7 @@ import type { Replayer } from '../replay/replay.ts';
 import type { ScenarioReport } from '../scenario-report.ts';
 import { withCaveatsNoted } from './caveat-notes.ts';
 import { findDecisiveSyncs } from './decisive-syncs.ts';
+import { findHelpfulTuning } from './helpful-tuning.ts';
 import {
   type ExecutionEvidence,
   failByHistory,
@@ -191,9 +192,9 @@ export async function settleNotes(
   if (isStrict && result.passed && timedReplay)
     result = await withPendingJobsVerified(result, scenario, timedReplay);
 
-  const decisiveSyncs =
-    isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];
-  result = { ...result, wallTimeMs, ...(decisiveSyncs.length > 0 && { decisiveSyncs }) };
+  const settings =
+    isExplained && timedReplay && (await findDecisiveSettings(executed, scenario, timedReplay));
+  result = { ...result, wallTimeMs, ...settings };
   // Otherwise the run's caveats report these.
   if (isStrict) result = withUnacceptedReleasesNoted(withCaveatsNoted(result, scenario), scenario);
 
@@ -205,6 +206,19 @@ export async function settleNotes(
     unvariedRestarts,
     actions: watchRecord?.actions,
   });
+}
+
+/** A sync that has decided the verdict explains it, so the tuning is tried only without one. */
+async function findDecisiveSettings(
+  result: ScenarioResult,
+  scenario: ScenarioModel,
+  replay: Replayer,
+): Promise<Pick<ScenarioResult, 'decisiveSyncs' | 'helpfulTuning'>> {
+  const decisiveSyncs = await findDecisiveSyncs(result, scenario, replay);
+  if (decisiveSyncs.length > 0) return { decisiveSyncs };
+
+  const helpfulTuning = await findHelpfulTuning(result, scenario, replay);
+  return helpfulTuning.length > 0 ? { helpfulTuning } : {};
 }
 
 export interface RunPlace {

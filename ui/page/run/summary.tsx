@@ -5,7 +5,7 @@ import { IDLE } from '../../../core/result/note.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
 import { decidingWaivedNotes, readNotes } from '../../../core/result/stored-notes.ts';
 import { describeCapped } from '../../../report/failure/capped.ts';
-import { describeDecisiveSync } from '../../../report/summary/decisive-syncs.ts';
+import { describeDecisiveSettings } from '../../../report/summary/decisive-settings.ts';
 import { formatTimestamp, humanDuration } from '../../../report/text/units.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';
@@ -100,8 +100,8 @@ function Metrics({ result }: { result: ScenarioResult }) {
 
 /** The notes about what a setting did to the run. */
 export function SettingNotes({ result }: { result: ScenarioResult }) {
-  const { capped = [], decisiveSyncs = [] } = result;
-  const notes = [...capped.map(describeCapped), ...decisiveSyncs.map(describeDecisiveSync)];
+  const { capped = [] } = result;
+  const notes = [...capped.map(describeCapped), ...describeDecisiveSettings(result)];
   const texts = notes.map((note) => translate(note));
   return (
     <>
