@@ -45,7 +45,9 @@ export function withFindingFormat(cluster: LoadedCluster, fileText: string): Loa
 function findingFormatOf(fileText: string): SavedFinding['format'] | undefined {
   const hasLine = (start: string) => `\n${fileText.trimStart()}`.includes(`\n${start}`);
   if (!hasLine(FINDING_FILE_PREFIX)) return undefined;
-  return Object.values(FINDING_BY_FORMAT).find(({ format }) => hasLine(headingOf(format)))?.format ?? 1;
+  return (
+    Object.values(FINDING_BY_FORMAT).find(({ format }) => hasLine(headingOf(format)))?.format ?? 1
+  );
 }
 
 function headingOf(format: SavedFinding['format']): string {

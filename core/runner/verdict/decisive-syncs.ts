@@ -48,7 +48,12 @@ async function hostsOfDecisiveLoss(
   replay: Replayer,
 ): Promise<string[]> {
   const replayWith = ({ isSynced, losesNothing = false }: SyncVariant) =>
-    replay({ until: 'start', next: 'reconfigure', keys: { [key]: String(isSynced) }, losesNothing });
+    replay({
+      until: 'start',
+      next: 'reconfigure',
+      keys: { [key]: String(isSynced) },
+      losesNothing,
+    });
   // `passesIfSynced` is true if the original run has already shown that. Otherwise, a replay must show it.
   if (!passesIfSynced && !(await replayWith({ isSynced: true })).passed) return [];
 

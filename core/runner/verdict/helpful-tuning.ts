@@ -60,7 +60,9 @@ function isDecided(setting: TunedSetting, { cluster, timeline }: ScenarioModel):
 }
 
 function replayWith(settings: readonly TunedSetting[]): Reconfigure {
-  const keys = settings.flatMap((setting) => ('key' in setting ? [[setting.key, setting.value]] : []));
+  const keys = settings.flatMap((setting) =>
+    'key' in setting ? [[setting.key, setting.value]] : [],
+  );
   const network = settings.find((setting) => 'unreachable' in setting);
   return {
     until: 'start',

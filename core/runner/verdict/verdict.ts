@@ -51,7 +51,6 @@ import type { Replayer } from '../replay/replay.ts';
 import type { ScenarioReport } from '../scenario-report.ts';
 import { withCaveatsNoted } from './caveat-notes.ts';
 import { findDecisiveSyncs } from './decisive-syncs.ts';
-import { findHelpfulTuning } from './helpful-tuning.ts';
 import {
   type ExecutionEvidence,
   failByHistory,
@@ -59,6 +58,7 @@ import {
   failIfStalled,
   restoreKnownFailure,
 } from './failure-rules.ts';
+import { findHelpfulTuning } from './helpful-tuning.ts';
 import { withNotesOfInvocation } from './invocation-notes.ts';
 import { NotesOfFile, withRulings } from './notes-of-file.ts';
 import { withPendingJobsVerified } from './pending-jobs.ts';

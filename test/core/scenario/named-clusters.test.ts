@@ -3,7 +3,11 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { CLUSTER_NAMES, namedClusterText, tunedName } from '../../../core/scenario/named-clusters.ts';
+import {
+  CLUSTER_NAMES,
+  namedClusterText,
+  tunedName,
+} from '../../../core/scenario/named-clusters.ts';
 import { FINDING_FILE_PREFIX, FINDING_HEADING } from '../../../core/scenario/saved-finding.ts';
 
 const PLAIN_NAMES = CLUSTER_NAMES.filter((name) => tunedName(name) !== name);

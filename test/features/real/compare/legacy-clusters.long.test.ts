@@ -23,7 +23,9 @@ function compareOn(cluster: string) {
 
 test('the outcome is compared with the cluster on which it ran, and the report says so', async () => {
   const { code, stdout } = await compareOn('quorate/yarn-ha');
-  expect(stdout).toContain('an earlier quorate/yarn-ha, which was tuned like quorate/yarn-ha-tuned');
+  expect(stdout).toContain(
+    'an earlier quorate/yarn-ha, which was tuned like quorate/yarn-ha-tuned',
+  );
   expect(stdout).toContain(`did not set ${RETRY_INTERVAL}`);
   expect(stdout).toContain('both sides fail at the same step');
   expect(code).toBe(0);
@@ -39,21 +41,25 @@ test('the outcome is stale if the user sets the property that the cluster has ga
 test.each([
   { name: 'quorate/hdfs-ha', tunedName: 'quorate/hdfs-ha-tuned', lacks: [] },
   { name: 'quorate/full-stack-tuned', lacks: [RETRY_INTERVAL] },
-])('a cluster that extends $name counts as former until its outcome is saved again', async (former) => {
-  const cluster = { extends: former.name, hosts: { c2: {} } };
-  const timeline = [{ host: 'c2', run: 'hostname', expect: 'c2' }];
-  const here = project({ 's.yaml': JSON.stringify({ cluster, timeline }) });
-  const saveAndCompare = async (texts?: ReadonlyMap<string, string>) => {
-    const scenario = (await loadScenarios([join(here.folder, 's.yaml')], { texts })).scenarios[0]!;
-    const outcome = outcomeOf((await play(scenario, 1)).result);
-    saveOutcome(scenario, { versions: {}, slackMs: 0, simulationMs: 1, outcome });
-    const { stdout } = await here.run('compare', 's.yaml', '--saved', '--json');
-    const [{ verdict, formerCluster }] = JSON.parse(stdout);
-    return { verdict, formerCluster };
-  };
-  expect(await saveAndCompare(formerClusterTexts(former))).toEqual({
-    verdict: 'same',
-    formerCluster: former,
-  });
-  expect(await saveAndCompare()).toEqual({ verdict: 'same' });
-});
+])(
+  'a cluster that extends $name counts as former until its outcome is saved again',
+  async (former) => {
+    const cluster = { extends: former.name, hosts: { c2: {} } };
+    const timeline = [{ host: 'c2', run: 'hostname', expect: 'c2' }];
+    const here = project({ 's.yaml': JSON.stringify({ cluster, timeline }) });
+    const saveAndCompare = async (texts?: ReadonlyMap<string, string>) => {
+      const scenario = (await loadScenarios([join(here.folder, 's.yaml')], { texts }))
+        .scenarios[0]!;
+      const outcome = outcomeOf((await play(scenario, 1)).result);
+      saveOutcome(scenario, { versions: {}, slackMs: 0, simulationMs: 1, outcome });
+      const { stdout } = await here.run('compare', 's.yaml', '--saved', '--json');
+      const [{ verdict, formerCluster }] = JSON.parse(stdout);
+      return { verdict, formerCluster };
+    };
+    expect(await saveAndCompare(formerClusterTexts(former))).toEqual({
+      verdict: 'same',
+      formerCluster: former,
+    });
+    expect(await saveAndCompare()).toEqual({ verdict: 'same' });
+  },
+);
