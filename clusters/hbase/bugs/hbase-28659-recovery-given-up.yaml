@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../schemas/scenario.json
-# HBASE-28659, still in 2.5.13: regions stayed closed after a RegionServer and the master had died.
+# HBASE-28659, in 2.6 but not in 2.5.13: regions stayed closed after a RegionServer and the master had died.
 # - The master died while recovering the RegionServer. The next one resumed the ServerCrashProcedure.
 # - It had no entry for the dead server in its memory. The procedure failed with a NullPointerException.
 # - Fix: a missing entry is tolerated.

@@ -35,6 +35,8 @@ export const BUGS = {
     afterFix: 'the master moves the log to `oldWALs`, where the log cleaner deletes it later',
     fixedIn: ['2.4.0'],
   },
+  // 2.5.13 creates the missing entry, so it does not have this bug. In 2.6.4, the entry is missing only for a server
+  // without regions, whereas the fault drops it for every server.
   'HBASE-28659': {
     role: 'HMaster',
     code: `${PACKAGE}.assignment.RegionStates`,
