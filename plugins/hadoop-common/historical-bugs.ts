@@ -18,7 +18,7 @@ export interface HistoricalBug {
   readonly afterFix: string;
   /** The first fixed release of each release line, oldest first. Empty if the bug is not fixed yet. */
   readonly fixedIn: readonly string[];
-  /** `old` if the bug is enabled by default. Otherwise a fault or an old release in the cluster file enables it. */
+  /** `old` if the modelled release has the bug, and with it every release up to the fix. */
   readonly usual?: 'old';
 }
 
@@ -34,13 +34,11 @@ export function hasBug<N extends string>(sys: System, bugs: Bugs<N>, bug: N): bo
 }
 
 function isOldWithoutFault<N extends string>(bugs: Bugs<N>, bug: N, release?: Release): boolean {
-  return bugs[bug].usual === 'old' || release?.behaviours.includes(bug) === true;
+  if (bugs[bug].usual === 'old') return !release?.fixedBugs.includes(bug);
+  return release?.behaviours.includes(bug) === true;
 }
 
-/**
- * Converts bugs to release differences, so that releases older than a fix have the bug. If the fix is newer than
- * the modelled release, the difference only suppresses the bug's caveat for releases that have the fix.
- */
+/** Converts bugs to release differences, so that exactly the releases before a fix have the bug. */
 export function bugDifferences(bugs: Bugs<string>): ReleaseDifference[] {
   return Object.entries(bugs).flatMap(([bug, { code, fixedIn, story }]): ReleaseDifference[] => {
     const [first] = fixedIn;

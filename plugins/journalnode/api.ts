@@ -1,5 +1,6 @@
 /** The API of `journalnode`: edit log files, and access to a quorum of journals. */
 
+export { JOURNAL_BUGS } from './bugs.ts';
 export { JOURNALNODE_RPC_PORT, journalServersIn } from './client/journal-uri.ts';
 export { QuorumJournalManager } from './client/quorum-journal-manager.ts';
 export * from './edits/edit-log-file.ts';

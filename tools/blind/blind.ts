@@ -28,17 +28,18 @@ import type { ScenarioUnderTest } from '../../features/explore/subject.ts';
 import { StormRunner, type Trial } from '../../features/explore/trial.ts';
 import { RunPool } from '../../features/run/pool/run-pool.ts';
 import { applyClusterLayers, TrialRunner } from '../../features/trials/runner.ts';
+import { BUGS } from '../docs/historical-bugs-page.ts';
 import { findUnsyncedWrites } from './blind-unsynced.ts';
 import { bugsOf, errorsOf, SYSTEMS } from './errors.ts';
 
-/** This bug is on by default. Its hook turns it off. */
-const USUAL = 'yarn-11870';
+/** The hooks of the bugs that are on by default. Such a hook turns its bug off. */
+const USUAL = Object.entries(BUGS).flatMap(([name, { usual }]) => (usual ? name.toLowerCase() : []));
 /**
  * Maps the bugs that release 3.3.6 still has to the failure modes that describe them. A failure that matches any other
  * failure mode does not count as finding the bug.
  */
 const KNOWN_AS: Readonly<Record<string, string>> = {
-  [USUAL]: 'yarn-ha/lock-kept',
+  'yarn-11870': 'yarn-ha/lock-kept',
   'hdfs-17368': 'hdfs-ha/safe-mode-after-full-disk',
 };
 const FOLDER = '.cache/blind';
@@ -91,13 +92,9 @@ const subject: ScenarioUnderTest = {
 };
 const trials = new StormRunner(runner, [subject]);
 
-/**
- * Runs the storm with exactly these errors. The hook of `USUAL` is inverted, so it is named when that bug is unwanted.
- */
+/** Runs the storm with exactly these errors. The hooks of `USUAL` are inverted, so they are named when unwanted. */
 function play(storm: Storm, errors: readonly string[]): Promise<Trial> {
-  const names = errors.includes(USUAL)
-    ? errors.filter((error) => error !== USUAL)
-    : [...errors, USUAL];
+  const names = [...new Set(errors).symmetricDifference(new Set(USUAL))];
   const step = { fault: 'mutants/on', names: [...names, 'none'] };
   const actions = storm.actions.map((action) => (action === SWITCH ? { ...SWITCH, step } : action));
   return trials.run({ ...storm, actions });

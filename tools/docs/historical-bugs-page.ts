@@ -2,10 +2,8 @@
 
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
-import { compareVersions } from '../../core/simulator/host/release.ts';
 import { VERSION } from '../../plugins/hadoop-common/daemon/version.ts';
 import type { HistoricalBug } from '../../plugins/hadoop-common/historical-bugs.ts';
-import { HBASE_VERSION } from '../../plugins/hbase/conf/places.ts';
 import { BUGS as HBASE_BUGS } from '../../plugins/hbase/history/bugs.ts';
 import { BUGS as HDFS_BUGS } from '../../plugins/hdfs-ha/history/bugs.ts';
 import { BUGS as YARN_BUGS } from '../../plugins/yarn-ha/history/bugs.ts';
@@ -24,10 +22,7 @@ export async function historicalBugsPage(): Promise<string> {
   const scenarios = scenariosOf(all);
   const rows = Object.entries(BUGS).map(([name, bug]) => {
     const { code: javaClass, fixedIn, afterFix, story, usual, wrong } = bug;
-    const here = usual === 'old' ? ', and so does Quorate' : '';
-    const modelled = name in HBASE_BUGS ? HBASE_VERSION : VERSION;
-    const isOpen = fixedIn.every((version) => compareVersions(version, modelled) > 0);
-    const still = isOpen ? `; ${modelled} still has it${here}` : '';
+    const still = usual === 'old' ? `; ${VERSION} still has it` : '';
     return [
       `[${name}](https://issues.apache.org/jira/browse/${name})<br>${code(shortened(javaClass))}`,
       asSentence(story),

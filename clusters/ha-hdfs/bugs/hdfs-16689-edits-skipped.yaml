@@ -13,7 +13,6 @@ cluster:
       dfs.ha.tail-edits.in-progress: true
 matrix: { behaviour: [fixed, old] }
 let: { old: active NameNode, new: standby NameNode }
-without: { warning: check/known-bug, because: one cell tests the fix that this release lacks }
 timeline:
   - { fault: hdfs-ha/behaviour, of: HDFS-16689, is: "${{ matrix.behaviour }}" }
   - { fault: partition, from: old, to: m3, ports: [8485] } # m3 misses what is written from now on

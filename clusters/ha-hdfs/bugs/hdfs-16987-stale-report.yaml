@@ -9,7 +9,6 @@
 name: a delayed block report does not mark good replicas corrupt after a failover
 cluster:
   extends: ../cluster.yaml
-  without: [{ warning: check/known-bug, because: this scenario is about that bug }]
   conf:
     hdfs-site.xml:
       dfs.ha.tail-edits.period: 5

@@ -9,7 +9,6 @@
 name: a NameNode that once ran out of disk space accepts writes after a later failover
 cluster:
   extends: ../cluster.yaml
-  without: [{ warning: check/known-bug, because: this scenario is about that bug }]
   conf:
     # Longer than 5 s, the interval at which the NameNode checks its disk.
     core-site.xml: { ha.health-monitor.check-interval.ms: 10000 }

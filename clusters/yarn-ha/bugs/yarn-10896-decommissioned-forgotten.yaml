@@ -6,7 +6,6 @@
 name: a decommissioned node is still listed after a failover
 cluster:
   extends: ../yarn-only.yaml
-  without: [{ warning: check/known-bug, because: this scenario is about that bug }]
   conf:
     yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /root/exclude }
     /root/exclude: "# none\n"

@@ -14,7 +14,6 @@ cluster:
     yarn-site.xml: { hadoop.zk.retry-interval-ms: 30000 }
 matrix: { behaviour: [fixed, old] }
 let: { lead: active ResourceManager }
-without: { warning: check/known-bug, because: one cell tests the fix that this release lacks }
 timeline:
   - { fault: yarn-ha/behaviour, of: YARN-11622, is: "${{ matrix.behaviour }}" }
   # The standby one would often win the next election.

@@ -1,9 +1,10 @@
 /**
- * Historical bugs of HDFS high availability. Daemons have the fixed behaviour by default; the fault
- * `hdfs-ha/behaviour` restores the old one. docs/reference/historical-bugs.md is generated from this table.
+ * Historical bugs of HDFS high availability. Daemons behave like the selected release, unless the fault
+ * `hdfs-ha/behaviour` turns a bug on or off. docs/reference/historical-bugs.md is generated from this table.
  */
 
 import type { HistoricalBug } from '../../hadoop-common/api.ts';
+import { JOURNAL_BUGS } from '../../journalnode/api.ts';
 
 export const BUGS = {
   'HDFS-3561': {
@@ -52,16 +53,9 @@ export const BUGS = {
       'with in-progress tailing enabled, the standby also read the final edits by RPC, and used the response from a JournalNode that had missed some',
     afterFix: 'the final edits are read from the segment files, which are finalized by then',
     fixedIn: ['3.4.0'],
+    usual: 'old',
   },
-  'HDFS-16771': {
-    role: 'JournalNode',
-    code: 'org.apache.hadoop.hdfs.qjournal.server.Journal',
-    story: 'a standby that tailed in-progress edits fell further and further behind',
-    wrong:
-      'a JournalNode that had missed edits replied that there were no new ones, and the standby used the first majority of responses (HDFS-16659)',
-    afterFix: 'the JournalNode returns an error, and the standby waits for other responses',
-    fixedIn: ['3.4.0'],
-  },
+  ...JOURNAL_BUGS,
   'HDFS-16987': {
     role: 'NameNode',
     code: 'org.apache.hadoop.hdfs.server.blockmanagement.BlockManager',
@@ -70,6 +64,7 @@ export const BUGS = {
       'the standby kept a delayed report with an old generation stamp, even after a newer report for the same replica, and applied it during the failover',
     afterFix: 'a new report for a replica replaces older ones (HDFS-17453)',
     fixedIn: ['3.5.0'],
+    usual: 'old',
   },
   'HDFS-17368': {
     role: 'NameNode',
@@ -79,5 +74,6 @@ export const BUGS = {
       'a NameNode that had entered safe mode because of a full disk stayed in safe mode as a standby, and after becoming active again (HDFS-17231)',
     afterFix: 'a NameNode leaves this safe mode when it becomes standby',
     fixedIn: ['3.5.0'],
+    usual: 'old',
   },
 } as const satisfies Readonly<Record<string, HistoricalBug>>;

@@ -51,8 +51,6 @@ const UNANIMOUS = {
 
 export class QuorumJournalManager implements JournalManager {
   readonly links: readonly JournalLink[];
-  /** The last txid of each JournalNode's copy of the recovered segment, before the recovery. */
-  readonly endsFound = new Set<number | undefined>();
   private readonly writer: JournalWriter;
   private readonly quorum: Quorum;
   private hasRecovered = false;
@@ -131,8 +129,7 @@ export class QuorumJournalManager implements JournalManager {
     log.info(QJM_LOGGER, `Successfully started new epoch ${epoch}`);
 
     const lastSegments = promises.flatMap(([, reply]) => reply.lastSegmentTxId ?? []);
-    if (lastSegments.length > 0)
-      await recoverSegment(quorum, Math.max(...lastSegments), this.endsFound);
+    if (lastSegments.length > 0) await recoverSegment(quorum, Math.max(...lastSegments));
     this.hasRecovered = true;
   }
 

@@ -32,12 +32,8 @@ import { formatRecoveryState, formatSegmentState } from '../server/paxos-record.
 import { QJM_LOGGER } from './journal-link.ts';
 import type { Quorum } from './quorum.ts';
 
-/** @param ends receives the last txid of each copy, including late replies. @throws JavaException */
-export async function recoverSegment(
-  quorum: Quorum,
-  segmentTxId: number,
-  ends: Set<number | undefined>,
-): Promise<void> {
+/** @throws JavaException */
+export async function recoverSegment(quorum: Quorum, segmentTxId: number): Promise<void> {
   const { log, ref, sys } = quorum.writer;
   const say = (text: string) => log.info(QJM_LOGGER, text);
   say(`Beginning recovery of unclosed segment starting at txid ${segmentTxId}`);
@@ -48,9 +44,7 @@ export async function recoverSegment(
       ask: (link) =>
         link.inOrder(async (node) => {
           if (!link.httpPort) await link.withPort(node.getJournalState(ref));
-          const copy = await node.prepareRecovery(link.sign({ segmentTxId }));
-          ends.add(copy.segmentState?.endTxId);
-          return copy;
+          return await node.prepareRecovery(link.sign({ segmentTxId }));
         }),
     },
     isMutantOn(sys, 'recover-from-minority') ? 1 : undefined,

@@ -1,13 +1,12 @@
 /** The calls that need no epoch: reading edits, and adding or discarding whole segments. */
 
-import { msg } from '../../../core/plugin/internal.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
-import { JavaException, releaseName } from '../../hadoop-common/api.ts';
+import { hasBug, JavaException } from '../../hadoop-common/api.ts';
+import { JOURNAL_BUGS } from '../bugs.ts';
 import { listEditLogs, remoteEditLogs } from '../edits/edit-log-file.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';
 import { digestOf } from '../edits/edits-digest.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
-import { isMutantOn } from '../mutants.ts';
 import type { EditLogManifest, QJournalProtocol, RemoteEditLog } from '../protocol.ts';
 import { traceOf } from '../trace.ts';
 import type { Journal } from './journal.ts';
@@ -32,8 +31,8 @@ export function readManifest(
 }
 
 /**
- * `getJournaledEdits`. Fails if `sinceTxId` is beyond this journal's next txid, because the reader has
- * then seen edits that this JournalNode lacks (HDFS-16771).
+ * `getJournaledEdits`. Since the fix of HDFS-16771, it fails if `sinceTxId` is beyond this journal's next txid,
+ * because the reader has then seen edits that this JournalNode lacks.
  */
 export function readJournaledEdits(
   journal: Journal,
@@ -47,13 +46,7 @@ export function readJournaledEdits(
     }
 
     const highest = journal.highestWrittenTxId;
-    if (sinceTxId > highest + 1 && !isMutantOn(journal.host.sys, 'hdfs-16771')) {
-      journal.host.sys.caveat({
-        bug: 'HDFS-16771',
-        release: releaseName(journal.host.sys),
-        what: msg`[journalnode-lags-says] a lagging JournalNode reports that there are no new edits, so the standby falls behind`,
-        isPossible: true,
-      });
+    if (sinceTxId > highest + 1 && !hasBug(journal.host.sys, JOURNAL_BUGS, 'HDFS-16771')) {
       throw new JavaException(
         QJOURNAL_EXCEPTIONS.newerTxnId,
         `Highest txn ID available in the journal is ${highest}, but requested txns starting at ${sinceTxId}.`,

@@ -22,9 +22,10 @@ export const BUGS = {
     code: `${PACKAGE}.NodesListManager`,
     story: 'decommissioned nodes disappeared from the node list after a failover',
     wrong:
-      'a ResourceManager added the excluded hosts to its node list at startup only if high availability was disabled',
+      'a ResourceManager added the excluded hosts to its node list only when it started or became standby, and so missed those that were excluded later',
     afterFix: 'a ResourceManager also does this when it becomes active',
     fixedIn: [],
+    usual: 'old',
   },
   'YARN-11622': {
     role: 'ResourceManager',
@@ -34,6 +35,7 @@ export const BUGS = {
       'a failed write from its previous active term was handled late, and ended the current term',
     afterFix: 'such a failure ends only the term that it belongs to',
     fixedIn: [],
+    usual: 'old',
   },
   'YARN-11870': {
     role: 'ResourceManager',

@@ -14,7 +14,6 @@ import {
   rpcActivity,
 } from '../../hadoop-common/api.ts';
 import { type AddressKey, addressOfRM } from '../client/rm-addresses.ts';
-import { hasYarnBug } from '../history/bugs.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { APPLICATION_CLIENT_PROTOCOL } from '../protocols/application-client-protocol.ts';
 import { APPLICATION_MASTER_PROTOCOL } from '../protocols/application-master-protocol.ts';
@@ -46,6 +45,8 @@ export interface ActivationOptions {
   readonly id: string | undefined;
   readonly backend: StateBackend;
   readonly hosts: HostLists;
+  /** The excluded hosts that the node list has from the start. */
+  readonly decommissioned: ReadonlySet<string>;
   readonly settings: SchedulerSettings;
   /** The highest priority of an application, which a refresh can change. */
   maxPriority(): number;
@@ -145,9 +146,7 @@ export class ActiveServices {
     const { conf, log, sys } = this.process;
     const { nodes, preservesWork, store } = this.context;
 
-    if (this.options.id === undefined || !hasYarnBug(sys, 'YARN-10896')) {
-      nodes.showExcluded(this.options.hosts.excluded);
-    }
+    nodes.showExcluded(this.options.decommissioned);
 
     const recovers = conf.read(yarnKeys['yarn.resourcemanager.recovery.enabled']);
     if (recovers) {

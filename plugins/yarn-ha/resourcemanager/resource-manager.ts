@@ -1,7 +1,6 @@
 /** `ResourceManager`: its state, and the changes between standby and active. */
 
 import type { Lock } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
 import { KeeperException } from '../../../core/plugin/zookeeper.ts';
 import {
   type Bean,
@@ -13,7 +12,6 @@ import {
   JAVA,
   JavaException,
   RpcServer,
-  releaseName,
   rpcActivity,
   SHUTDOWN_TIMEOUT_MS,
   type TimedFailure,
@@ -138,6 +136,7 @@ export class ResourceManager {
         id: this.id,
         backend,
         hosts: this.hosts,
+        decommissioned: hasYarnBug(sys, 'YARN-10896') ? this.excludedAtRest : this.hosts.excluded,
         settings: this.settings,
         maxPriority: () => this.maxPriority,
         storeFailed: (failed, why) => this.writeFailed(failed, why),
@@ -161,11 +160,6 @@ export class ResourceManager {
       this.enter('active');
       log.info(LOGGER, 'Transitioned to active state');
 
-      const forgotten = [...this.hosts.excluded].filter((host) => !this.excludedAtRest.has(host));
-      if (forgotten.length > 0 && !hasYarnBug(sys, 'YARN-10896')) {
-        const what = msg`[new-active-resourcemanager] the new active ResourceManager does not list the decommissioned ${forgotten.join(', ')}`;
-        sys.caveat({ bug: 'YARN-10896', release: releaseName(sys), what });
-      }
       if (this.isHa && !this.isAutomatic) void this.verify(services, backend);
     });
   }
@@ -299,16 +293,12 @@ export class ResourceManager {
     void this.retreat(services);
   }
 
-  /** Steps down, unless the services that failed belong to an earlier activation. */
+  /** Steps down. Without YARN-11622, it stays if the services that failed belong to an earlier activation. */
   private async retreat(services: ActiveServices | undefined): Promise<void> {
     const { log, sys } = this.process;
     const isStale = services !== undefined && services !== this.active;
-    if (isStale && !hasYarnBug(sys, 'YARN-11622')) {
-      const what = msg`[write-last-time] a write from its previous active term fails late, and sends the ResourceManager back to standby`;
-      if (this.active)
-        sys.caveat({ bug: 'YARN-11622', release: releaseName(sys), what, isPossible: true });
-      return;
-    }
+    if (isStale && !hasYarnBug(sys, 'YARN-11622')) return;
+
     log.info(LOGGER, 'Transitioning RM to Standby mode');
     await this.transitionToStandby();
     await this.elector?.rejoin();

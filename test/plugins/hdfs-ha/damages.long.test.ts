@@ -301,18 +301,6 @@ test('options have their effect, or the result says that they have none', async 
   ]);
 });
 
-test.each([
-  ['HDFS-16689', 'edits-skipped'],
-  ['HDFS-16771', 'lagging-journal'],
-  ['HDFS-16987', 'stale-report'],
-  ['HDFS-17368', 'low-disk-remembered'],
-])('a run that passes %s says so', async (bug, name) => {
-  const file = `clusters/ha-hdfs/bugs/${bug.toLowerCase()}-${name}.yaml`;
-  const [, title] = /^name: (.*)/m.exec(readFileSync(file, 'utf8'))!;
-  const { result } = await play(file, { name: `${title} [behaviour: fixed]` });
-  expect(result.caveats).toMatchObject([{ kind: 'known-bug', name: bug }]);
-});
-
 test('a malformed number ends a daemon, and a suspicious one gets a note', async () => {
   const set = (key: string, value: string) =>
     `hdfs --daemon stop datanode; sed -i 's#</configuration>#<property><name>${key}</name><value>${value}</value></property>&#' $HADOOP_HOME/etc/hadoop/hdfs-site.xml`;

@@ -193,17 +193,15 @@ test.each([
 );
 
 test.each([
-  ['after the start of the standby', '# none\n', ['YARN-10896']],
-  ['before it', 'm9\n', []],
-])(
-  'a failover with a host that was excluded %s notes a known bug, or none',
-  async (_when, atStart, notes) => {
-    const conf = { 'yarn-site.xml': { [EXCLUDED]: '/etc/retired' }, '/etc/retired': atStart };
-    const timeline = [
-      { host: 'all', run: 'echo m9 > /etc/retired' },
-      failover,
-      { expect: { role: 'ResourceManager', host: 'new', is: 'active' }, within: '5s' },
-    ];
-    expect(await notesOf('yarn-only', conf, timeline)).toEqual(notes);
-  },
-);
+  ['after the start of the standby', '# none\n', 0],
+  ['before it', 'm9\n', 1],
+])('YARN-10896: after a failover, a host that was excluded %s', async (_when, atStart, count) => {
+  const conf = { 'yarn-site.xml': { [EXCLUDED]: '/etc/retired' }, '/etc/retired': atStart };
+  const run = 'yarn node -list -states DECOMMISSIONED';
+  await check('yarn-only', conf, [
+    { host: 'all', run: 'echo m9 > /etc/retired' },
+    failover,
+    { expect: { role: 'ResourceManager', host: 'new', is: 'active' }, within: '5s' },
+    { host: 'new', run, expect: { stdout: { contains: `Total Nodes:${count}` } } },
+  ]);
+});

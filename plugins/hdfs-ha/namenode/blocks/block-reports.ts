@@ -1,7 +1,6 @@
 /** Processes block reports. A standby queues reports about blocks that are not in its edits yet. */
 
 import { msg } from '../../../../core/plugin/internal.ts';
-import { releaseName } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block, ReplicaState } from '../../protocols/blocks.ts';
 import type {
@@ -84,8 +83,8 @@ export class BlockReports {
 
   /** Processes the queued reports of a block, after an edit has changed it. */
   blockChanged(block: BlockInfo): void {
-    this.queued.forgetSuperseded(block.id, this.blocks.host.generationStamp());
-    for (const message of this.queued.take(block.id)) this.replica(message);
+    const due = this.queued.takeUpTo(block.id, this.blocks.host.generationStamp());
+    for (const message of due) this.replica(message);
   }
 
   /** Processes all queued reports. All edits are applied by now, so an unknown block really does not exist. */
@@ -97,15 +96,6 @@ export class BlockReports {
       `Processing ${count} messages from DataNodes that were previously queued during standby state`,
     );
     for (const message of all) this.replica(message);
-
-    if ([...this.queued.outdated].some((id) => this.blocks.get(id))) {
-      this.blocks.host.sys.caveat({
-        bug: 'HDFS-16987',
-        release: releaseName(this.blocks.host.sys),
-        what: msg`[new-active-namenode] the new active NameNode trusts an outdated report, and marks a good replica as corrupt`,
-      });
-    }
-    this.queued.outdated.clear();
   }
 
   forget(node: DatanodeDescriptor): void {
@@ -134,7 +124,7 @@ export class BlockReports {
   private replica(message: ReportedReplica, hint?: DatanodeDescriptor): void {
     const { storage, block, state } = message;
     const stored = this.blocks.get(block.id);
-    this.queued.supersede(storage, block, stored?.stamp);
+    this.queued.supersede(storage, block);
 
     if (this.postponing && block.stamp > this.blocks.host.generationStamp()) {
       this.queued.enqueue(message);

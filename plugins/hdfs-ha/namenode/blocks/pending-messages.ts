@@ -2,7 +2,8 @@
 
 import TinyQueue from 'tinyqueue';
 import type { System } from '../../../../core/plugin/index.ts';
-import { isMutantOn } from '../../mutants.ts';
+import { hasBug } from '../../../hadoop-common/api.ts';
+import { BUGS } from '../../history/bugs.ts';
 import type { Block, ReplicaState } from '../../protocols/blocks.ts';
 import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
 
@@ -13,80 +14,68 @@ export interface ReportedReplica {
   readonly state: ReplicaState | null;
 }
 
-type Queues = Map<number, ReportedReplica[]>;
+interface QueuedReport {
+  readonly message: ReportedReplica;
+  readonly arrival: number;
+}
 
 export class PendingDatanodeMessages {
-  /** Ids of blocks for which Hadoop 3.3.6 would still have an outdated report in its queue. */
-  readonly outdated = new Set<number>();
-  private readonly queues: Queues = new Map();
-  /** Reports that have no effect any more. They count, because Hadoop 3.3.6 keeps them in its queue. */
-  private readonly superseded = new Map<number, TinyQueue<ReportedReplica>>();
+  /**
+   * By block id. A block that is often appended to collects thousands of reports, and each edit concerns only those
+   * with the lowest generation stamps.
+   */
+  private readonly queues = new Map<number, TinyQueue<QueuedReport>>();
+  private arrivals = 0;
 
   constructor(private readonly sys: System) {}
 
   enqueue(message: ReportedReplica): void {
-    this.queues.set(message.block.id, [...this.take(message.block.id), message]);
+    const queue = this.queues.getOrInsertComputed(message.block.id, () => byStamp([]));
+    queue.push({ message, arrival: this.arrivals++ });
   }
 
   /** Drops the queued reports that a newer report from the same storage supersedes. */
-  supersede(storage: StorageInfo, block: Block, knownStamp = 0): void {
-    if (isMutantOn(this.sys, 'hdfs-16987')) return;
-    const dropped = removeFrom(this.queues, block.id, (old) => old.storage === storage);
-    if (dropped.length === 0) return;
-    const isOutdated = (old: ReportedReplica) => old.state !== null && old.block.stamp < knownStamp;
-    if (dropped.some(isOutdated)) this.outdated.add(block.id);
-    const reports = this.superseded.getOrInsertComputed(block.id, () => byStamp([]));
-    for (const report of dropped) reports.push(report);
+  supersede(storage: StorageInfo, { id }: Block): void {
+    if (!this.queues.has(id) || hasBug(this.sys, BUGS, 'HDFS-16987')) return;
+    this.remove(id, (old) => old.storage === storage);
   }
 
-  /** Stops counting the superseded reports of a block that the edits have caught up with. */
-  forgetSuperseded(blockId: number, knownStamp: number): void {
-    const reports = this.superseded.get(blockId);
-    if (!reports) return;
-    while (reports.length > 0 && reports.peek()!.block.stamp <= knownStamp) reports.pop();
-    if (reports.length === 0) this.superseded.delete(blockId);
+  /** Takes the reports of a block, except those with a later generation stamp, which would only be queued again. */
+  takeUpTo(blockId: number, stamp: number): ReportedReplica[] {
+    const queue = this.queues.get(blockId);
+    if (!queue) return [];
+
+    const due: QueuedReport[] = [];
+    while (queue.length > 0 && queue.peek()!.message.block.stamp <= stamp) due.push(queue.pop()!);
+    if (queue.length === 0) this.queues.delete(blockId);
+    return inArrivalOrder(due);
   }
 
-  take(blockId: number): readonly ReportedReplica[] {
-    const queue = this.queues.get(blockId) ?? [];
-    this.queues.delete(blockId);
-    return queue;
-  }
-
-  takeAll(): readonly ReportedReplica[] {
-    const all = [...this.queues.values()].flat();
+  takeAll(): ReportedReplica[] {
+    const all = [...this.queues.values()].flatMap(({ data }) => inArrivalOrder(data));
     this.queues.clear();
-    this.superseded.clear();
     return all;
   }
 
   removeNode(node: DatanodeDescriptor): void {
-    const isOfNode = ({ storage }: ReportedReplica) => storage.node === node;
-    for (const id of this.queues.keys()) removeFrom(this.queues, id, isOfNode);
-    for (const [id, { data }] of this.superseded)
-      this.superseded.set(id, byStamp(data.filter((report) => !isOfNode(report))));
+    for (const id of this.queues.keys()) this.remove(id, ({ storage }) => storage.node === node);
   }
 
   get count(): number {
-    const all = [...this.queues.values(), ...this.superseded.values()];
-    return all.reduce((sum, { length }) => sum + length, 0);
+    return this.queues.values().reduce((sum, { length }) => sum + length, 0);
+  }
+
+  private remove(blockId: number, matches: (message: ReportedReplica) => boolean): void {
+    const kept = this.queues.get(blockId)!.data.filter(({ message }) => !matches(message));
+    if (kept.length > 0) this.queues.set(blockId, byStamp(kept));
+    else this.queues.delete(blockId);
   }
 }
 
-/** A block that is often appended to collects thousands of reports, and each edit ends only the oldest. */
-function byStamp(reports: ReportedReplica[]): TinyQueue<ReportedReplica> {
-  return new TinyQueue(reports, (a, b) => a.block.stamp - b.block.stamp);
+function byStamp(reports: QueuedReport[]): TinyQueue<QueuedReport> {
+  return new TinyQueue(reports, (a, b) => a.message.block.stamp - b.message.block.stamp);
 }
 
-/** Removes the matching reports of a block, and returns them. */
-function removeFrom(
-  queues: Queues,
-  blockId: number,
-  matches: (message: ReportedReplica) => boolean,
-): readonly ReportedReplica[] {
-  const queue = queues.get(blockId) ?? [];
-  const kept = queue.filter((message) => !matches(message));
-  if (kept.length > 0) queues.set(blockId, kept);
-  else queues.delete(blockId);
-  return queue.filter(matches);
+function inArrivalOrder(reports: readonly QueuedReport[]): ReportedReplica[] {
+  return reports.toSorted((a, b) => a.arrival - b.arrival).map(({ message }) => message);
 }

@@ -16,7 +16,6 @@ import {
   type JavaException,
   pinnedAddress,
   type Remote,
-  releaseName,
   withLock,
 } from '../../../hadoop-common/api.ts';
 import { QJOURNAL_PROTOCOL } from '../../../journalnode/api.ts';
@@ -141,21 +140,9 @@ export class EditLogTailer {
 
   /** Applies the remaining edits before this NameNode becomes active. The caller holds the namesystem lock. */
   async catchUp(): Promise<void> {
-    // Reads only finalized segments (HDFS-16689). A read of in-progress edits could miss edits, because a
+    // The fix of HDFS-16689 reads only finalized segments. A read of in-progress edits can miss edits, because a
     // lagging JournalNode may not know that the last segment is finalized.
-    const { sys, node, image } = this.core;
-    const isOld = hasBug(sys, BUGS, 'HDFS-16689');
-    const count = await this.read(isOld);
-    const hadLaggard = (image.editLog.quorum?.endsFound.size ?? 0) > 1;
-    const readsCaches = node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
-    if (isOld || count === 0 || !hadLaggard || !readsCaches) return;
-
-    sys.caveat({
-      bug: 'HDFS-16689',
-      release: releaseName(sys),
-      what: msg`[namenode-takes-last] the NameNode reads the last edits from a lagging JournalNode, misses some, and exits instead of becoming active`,
-      isPossible: true,
-    });
+    await this.read(hasBug(this.core.sys, BUGS, 'HDFS-16689'));
   }
 
   private async readInTurn(): Promise<number> {

@@ -4,6 +4,7 @@ import type { Lock, System } from '../../../../core/plugin/index.ts';
 import { hasDifference, noteDifference } from '../../../../core/plugin/internal.ts';
 import {
   type HAServiceState,
+  hasBug,
   JAVA,
   JavaException,
   kerberosUserOf,
@@ -12,6 +13,7 @@ import {
   type RpcImplementation,
 } from '../../../hadoop-common/api.ts';
 import { DEFAULT_EC_POLICY } from '../../erasure/policies.ts';
+import { BUGS } from '../../history/bugs.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { SCAN_AFTER_PAUSE } from '../../patch-differences.ts';
 import { FIRST_GROUP_ID } from '../../protocols/block-names.ts';
@@ -142,7 +144,7 @@ export class Namesystem {
     this.blocks.reports.postponing = true;
     this.blocks.inTransition = false;
     // Leaves low-resource safe mode, since disk space is checked again when this NameNode becomes active.
-    if (!isMutantOn(this.sys, 'hdfs-17368')) this.safeMode.forgetResources();
+    if (!hasBug(this.sys, BUGS, 'HDFS-17368')) this.safeMode.forgetResources();
   }
 
   /** Marks the start of a transition. The tailer and the checkpointer are stopped by `HAContext`. */
@@ -157,7 +159,6 @@ export class Namesystem {
     this.blocks.datanodes.markAllStale();
     this.blocks.redundancy.clear();
     this.blocks.reports.processAll();
-    this.safeMode.becomeActive();
     if (this.inSafeMode) return;
     this.log.info('namenode.FSNamesystem', 'Reprocessing replication and invalidation queues');
     this.blocks.redundancy.initialize();

@@ -2,7 +2,7 @@
 
 import type { Condition, System } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
-import { JAVA, JavaException, releaseName } from '../../../hadoop-common/api.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { traceOf } from '../../trace.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
@@ -19,8 +19,6 @@ export class NamesystemSafeMode {
   lastResourceCheck: ResourceCheck | undefined;
   private manual = false;
   private resourcesLow = false;
-  /** Whether a failover cleared low-resource safe mode. Hadoop 3.3.6 would stay in safe mode (HDFS-17368). */
-  private hasForgotten = false;
 
   constructor(
     private readonly sys: System,
@@ -64,7 +62,6 @@ export class NamesystemSafeMode {
   }
 
   leave({ force } = { force: false }): void {
-    this.hasForgotten = false;
     if (!this.on) {
       this.log.info('hdfs.StateChange', 'STATE* Safe mode is already OFF');
       return;
@@ -84,7 +81,6 @@ export class NamesystemSafeMode {
   /** Clears low-resource safe mode. Resources are checked again when this NameNode next becomes active. */
   forgetResources(): void {
     const before = this.on;
-    this.hasForgotten ||= this.resourcesLow;
     this.resourcesLow = false;
     this.publishDefect();
     if (before && !this.on) traceOf(this.sys).observe('safe-mode', { on: false });
@@ -93,15 +89,6 @@ export class NamesystemSafeMode {
   /** The other safe modes are a phase of the start or an operator's wish, but this one is a failure. */
   private publishDefect(): void {
     this.sys.publish({ defect: this.resourcesLow ? LOW_ON_SPACE : null });
-  }
-
-  becomeActive(): void {
-    if (!this.hasForgotten) return;
-    this.sys.caveat({
-      bug: 'HDFS-17368',
-      release: releaseName(this.sys),
-      what: msg`[new-active-namenode-still] the new active NameNode is still in safe mode, because its disk was full when it was last active`,
-    });
   }
 
   /** @throws SafeModeException in safe mode, or RetriableException in an active HA NameNode's startup safe mode */

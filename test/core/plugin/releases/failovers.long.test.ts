@@ -1,7 +1,9 @@
 /** What a release changes in failovers, assessments and storms. */
 
-import { resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { HA, project, zooCfg } from '../../../features/assess/project.ts';
 import { play } from '../../../support/play.ts';
 
@@ -39,14 +41,25 @@ describe('bugs', () => {
   );
 
   test.each([
-    ['3.4.3', true],
-    ['3.5.0', false],
-  ])('a run on Hadoop %s notes HDFS-17368: %s', async (version, isNoted) => {
-    const file = resolve('clusters/ha-hdfs/bugs/hdfs-17368-low-disk-remembered.yaml');
-    const words = ['run', file, '-t', 'fixed', '--software', `hadoop=${version}`];
-    const { code, stdout } = await project({}).run(...words);
-    expect(stdout.includes(`Hadoop ${version} would fail here (HDFS-17368)`)).toBe(isNoted);
-    expect(code).toBe(0);
+    ['ha-hdfs/bugs/hdfs-16689-edits-skipped', '3.3.6', '3.4.3'],
+    ['ha-hdfs/bugs/hdfs-16771-lagging-journal', '3.3.6', '3.4.3'],
+    ['ha-hdfs/bugs/hdfs-16987-stale-report', '3.4.3', '3.5.0'],
+    ['ha-hdfs/bugs/hdfs-17368-low-disk-remembered', '3.3.6', '3.5.0'],
+    ['yarn-ha/bugs/yarn-10896-decommissioned-forgotten', '3.5.0', undefined],
+    ['yarn-ha/bugs/yarn-11622-late-failure', '3.3.6', undefined],
+  ])('without its fault, %s fails on Hadoop %s, but not on %s', async (name, buggy, fixed) => {
+    const file = resolve('clusters', `${name}.yaml`);
+    const { matrix: _, fails, timeline, cluster, ...rest } = parse(readFileSync(file, 'utf8'));
+    const playOn = (hadoop: string) => {
+      const base = resolve(dirname(file), cluster.extends);
+      const onRelease = { ...cluster, extends: base, software: { hadoop } };
+      const expected = hadoop === buggy && { fails: { by: fails.by } };
+      const scenario = { ...rest, ...expected, cluster: onRelease, timeline: timeline.slice(1) };
+      return play(scenario, { ...inline, strict: true });
+    };
+
+    (await playOn(buggy)).expectPassed();
+    if (fixed) (await playOn(fixed)).expectPassed();
   });
 });
 

@@ -129,7 +129,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'file-not-decoded': '文件不会被解码',
   'files-do-not': '文件不会分发给任务',
   'follower-catches-up': '追赶进度的 follower 可能漏掉事务，并在成为 leader 后把缺口传给其他服务器',
-  'journalnode-lags-says': '落后的 JournalNode 声称没有新的编辑记录，standby 因此落后',
   'keys-users-ports': '其中的密钥、用户、端口和主机名不起作用',
   'limits-directly-below': '直接位于 /zookeeper/quota 下的限额会使服务器退出',
   'location-names': '请使用字母、数字、`-`、`_` 和点，如 `site: east` 和 `rack: /east/r1`。',
@@ -224,13 +223,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '真实脚本读取 `slaves`，并忽略 `HDFS_DATANODE_USER` 等变量，但实际运行的是 Hadoop 3 的脚本',
   'logs-lines-info': '日志只有 INFO 级别的内容',
   'logs-request-servers': '请求被写入日志，而服务器无法再读出这条记录',
-  'namenode-takes-last':
-    'NameNode 从落后的 JournalNode 读取最后的编辑记录，因缺少记录而退出，不会成为 active',
   'needs-jaas': '真实的服务器需要 JAAS 文件，且 {1} 两节要匹配',
-  'new-active-namenode': '新的 active NameNode 相信了过时的报告，把完好的副本当作已损坏',
-  'new-active-namenode-still':
-    '新的 active NameNode 仍处于安全模式，因为它上次是 active 时磁盘已满',
-  'new-active-resourcemanager': '新的 active ResourceManager 不会列出已退役的 {1}',
   'new-ticket-requested': '会申请一张新票据',
   'no-addresses-shown': '不显示地址',
   'no-effect': '它不起作用',
@@ -389,7 +382,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'move-before-report':
     '在服务器首次汇报之前移过去的 Region 可能落到别处，或者让 RegionMover 等待一分钟',
   'test-jar-lacks': '它的测试 jar 不认识程序 {1}',
-  'write-last-time': '上次是 active 时的一次写入很晚才失败，使 ResourceManager 又变回 standby',
 
   // Clients of workloads
   client: '客户端 {1}',

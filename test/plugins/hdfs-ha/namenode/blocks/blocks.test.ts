@@ -130,11 +130,11 @@ async function steppedDown(sys: System): Promise<boolean> {
   return node.ns.inSafeMode;
 }
 
-test('a NameNode that becomes standby forgets that resources were low', () =>
-  inNameNode(async (sys) => expect(await steppedDown(sys)).toBe(false)));
+test('with the fix of HDFS-17368, a NameNode that becomes standby forgets that resources were low', () =>
+  withMutant('hdfs-17368', async (sys) => expect(await steppedDown(sys)).toBe(false)));
 
-test('HDFS-17368: it did not, and the safe mode stayed through the next failover', () =>
-  withMutant('hdfs-17368', async (sys) => expect(await steppedDown(sys)).toBe(true)));
+test('HDFS-17368: the safe mode stays through the next failover', () =>
+  inNameNode(async (sys) => expect(await steppedDown(sys)).toBe(true)));
 
 test('a DataNode is dead after ten and a half minutes, and its blocks are replicated elsewhere', () =>
   inNameNode(async (sys) => {
@@ -261,15 +261,15 @@ test('a standby queues block reports until it has read the matching edits', () =
     expect(located?.locations).toHaveLength(3);
   }));
 
-test('a report that is older than the edits is queued too, and replaced by a newer one', () =>
-  inNameNode(async (sys) => {
+test('with the fix of HDFS-16987, a report that is older than the edits is replaced by a newer one', () =>
+  withMutant('hdfs-16987', async (sys) => {
     const { queued, wrong, located } = await appended(sys, true);
     expect([queued, wrong]).toEqual([3, 0]);
     expect(located?.locations).toHaveLength(3);
   }));
 
-test('HDFS-16987: it stayed, and at the failover good replicas were taken for corrupt', () =>
-  withMutant('hdfs-16987', async (sys) => {
+test('HDFS-16987: it stays, and at the failover good replicas are taken for corrupt', () =>
+  inNameNode(async (sys) => {
     expect((await appended(sys, true)).wrong).toBe(3);
   }));
 
