@@ -58,7 +58,7 @@ test('the report names the timeout that gets a reader past a frozen DataNode', a
 timeline:
   - { host: m4, run: echo invoice | hdfs dfs -put - /invoice }
   - { fault: pause, process: DataNode, host: m4 }
-  - { host: m4, run: hdfs dfs -cat /invoice, expect: invoice, took: at most 30s }
+  - { host: m4, run: hdfs dfs -cat /invoice, expect: { stdout: invoice, took: at most 30s } }
 `);
   expect(run.passed).toBe(false);
   expect(run.report()).toContain(`hdfs-site.xml: { ${SOCKET_TIMEOUT}: 10000 }`);
