@@ -33,7 +33,9 @@ import { findUnsyncedWrites } from './blind-unsynced.ts';
 import { bugsOf, errorsOf, SYSTEMS } from './errors.ts';
 
 /** The hooks of the bugs that are on by default. Such a hook turns its bug off. */
-const USUAL = Object.entries(BUGS).flatMap(([name, { usual }]) => (usual ? name.toLowerCase() : []));
+const USUAL = Object.entries(BUGS).flatMap(([name, { usual }]) =>
+  usual ? name.toLowerCase() : [],
+);
 /**
  * Maps the bugs that release 3.3.6 still has to the failure modes that describe them. A failure that matches any other
  * failure mode does not count as finding the bug.

@@ -1,6 +1,5 @@
 /** Small damages to a working HDFS: where Hadoop 3.3.6 refuses or breaks, so does the model. */
 
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
 import { on, onPair } from './pair.ts';

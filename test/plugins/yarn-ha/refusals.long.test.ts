@@ -1,7 +1,7 @@
 /** What ResourceManagers and NodeManagers refuse: at their start, at a refresh, and at a failover. */
 
-import { describe, expect, test } from 'vitest';
-import { type Conf, check, ETC, notesOf, SLEEP, type Step, says, setKeys } from './situations.ts';
+import { describe, test } from 'vitest';
+import { type Conf, check, ETC, SLEEP, type Step, says, setKeys } from './situations.ts';
 
 const queues = (keys: Conf): string =>
   setKeys(
