@@ -17,10 +17,13 @@ declare module '../../base/observation.ts' {
     'isolated-disk-hit': { host: string; hasWritten: boolean };
     /** Without isolated disks, a power failure has hit a host on which only a real client has used the data directory. */
     'client-data-spared': { host: string };
+    /** Without isolated disks, a fencing command has cut the power of a host on which a real process has run. */
+    'fenced-data-spared': { host: string };
   }
 }
 
 const NOT_AFFECTED = msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`;
+const KEEPS_DATA = msg`[keeps-unsynced-data] is killed, but loses no unsynced data`;
 const ISOLATE_DISK = msg`[add-synced] Set \`disk: { isolated: true }\` in the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`;
 
 export const realDisk: Rule = {
@@ -35,10 +38,7 @@ export const realDisk: Rule = {
       const { fault, host, effect } = missed;
       const advice =
         effect === 'data-loss'
-          ? {
-              outcome: msg`[keeps-unsynced-data] is killed, but loses no unsynced data`,
-              fix: ISOLATE_DISK,
-            }
+          ? { outcome: KEEPS_DATA, fix: ISOLATE_DISK }
           : {
               outcome: NOT_AFFECTED,
               fix: msg`[inject-on-simulated-host] Inject the fault on a host that runs no real process.`,
@@ -75,6 +75,13 @@ export const realDisk: Rule = {
         host,
         msg`[client-keeps-data] has used the data directory, which loses no unsynced data`,
         ISOLATE_DISK,
+      ),
+
+    'fenced-data-spared': ({ host }) =>
+      inStep(
+        host,
+        KEEPS_DATA,
+        msg`[isolate-disk] Set \`disk: { isolated: true }\` in the cluster.`,
       ),
   },
 };
@@ -142,6 +149,11 @@ export function examples(): Example[] {
       shows: "a client's files survive",
       observation: { kind: 'client-data-spared', host: 'c1' },
       gives: { says: 'on c1 has used the data directory' },
+    },
+    {
+      shows: 'a fencing command only kills the process',
+      observation: { kind: 'fenced-data-spared', host: 'm1' },
+      gives: { says: 'on m1 is killed, but loses no unsynced data' },
     },
   ];
 }

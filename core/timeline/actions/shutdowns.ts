@@ -34,7 +34,16 @@ type ShutdownContext = RunContext & {
   readonly currentAt: Span;
 };
 
+/** A power failure that a fencing command has caused. */
+interface CommandPowerCut {
+  readonly host: string;
+  readonly atUs: number;
+  /** The place of the step during which it came. */
+  readonly at: Span;
+}
+
 export class Shutdowns implements RunObserver {
+  readonly powerCuts: CommandPowerCut[] = [];
   /** Host -> its shutdown, from the first signal until it is off. */
   private readonly running = new Map<string, Promise<void>>();
   /** Host -> the command whose time has not come yet, and the place of its step. */
@@ -132,7 +141,10 @@ export class Shutdowns implements RunObserver {
     if (host === undefined) return;
     // A host that is off already must stay off when its fault is healed.
     this.holdOff(host);
-    if (view.isPowered(host)) timeline.send(host, { verb: 'power', on: false });
+    if (!view.isPowered(host)) return;
+
+    this.powerCuts.push({ host, atUs: timeline.now, at: this.context.currentAt });
+    timeline.send(host, { verb: 'power', on: false });
   }
 
   /** Returns the function that switches the host on again. */

@@ -1,6 +1,7 @@
 /** Observes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
 import { relative } from 'node:path';
+import type { Subject } from '../../../core/rules/judge.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { SparedFiles } from '../image/layer-files.ts';
@@ -16,21 +17,31 @@ interface RealWriters {
   readonly sinceEpochMs: number;
 }
 
+interface PowerFailure {
+  readonly subject: Subject;
+  readonly host: string;
+  readonly atMs: number;
+  /** A command has caused it. Unlike a fault, that is not known before the run, so it cannot demand isolated disks. */
+  readonly isFencing: boolean;
+}
+
 export function observeSparedData(
   { launches, outsideFiles, sinceEpochMs }: RealWriters,
   timelineRun: TimelineRun,
 ): void {
   const { scenario, observe } = timelineRun;
 
-  for (const { step, host, atMs } of unsyncedPowerFailures(timelineRun)) {
+  for (const { subject, host, atMs, isFencing } of unsyncedPowerFailures(timelineRun)) {
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
       const files = outsideFiles.get(host)?.filter((file) => mayHoldData(file, sinceEpochMs)) ?? [];
       const paths = files.map(({ path }) => displayName(path, earlier)).sort();
-      observe({ kind: 'files-spared', host, paths, isInContainer: false }, step);
+      observe({ kind: 'files-spared', host, paths, isInContainer: false }, subject);
+    } else if (isFencing) {
+      if (earlier.length > 0) observe({ kind: 'fenced-data-spared', host }, subject);
     } else if (earlier.some(usesDataDirectory) && !hasMember(host, timelineRun)) {
-      observe({ kind: 'client-data-spared', host }, step);
+      observe({ kind: 'client-data-spared', host }, subject);
     }
   }
 }
@@ -44,15 +55,28 @@ export function observeLayerFiles(
   observe({ kind: 'files-spared', host, paths, isInContainer: true }, { title: program, at });
 }
 
-function unsyncedPowerFailures({ faultState, stepTracker }: TimelineRun) {
-  return [...faultState.powerVictimsOf].flatMap(([id, hosts]) => {
+function unsyncedPowerFailures({
+  faultState,
+  shutdowns,
+  stepTracker,
+}: TimelineRun): PowerFailure[] {
+  const ofFencing = shutdowns.powerCuts.map(({ host, atUs, at }) => ({
+    subject: { title: 'quorate-cut-power', at },
+    host,
+    atMs: atUs / 1_000,
+    isFencing: true,
+  }));
+
+  const ofFaults = [...faultState.powerVictimsOf].flatMap(([id, hosts]) => {
     const { path = '', times } = faultState.injected.get(id) ?? {};
     const step = stepTracker.stepAt(path);
     if (step?.verb !== 'fault' || step.options.synced || times?.beganAt === undefined) return [];
 
     const atMs = times.beganAt / 1_000;
-    return hosts.map((host) => ({ step, host, atMs }));
+    return hosts.map((host) => ({ subject: step, host, atMs, isFencing: false }));
   });
+
+  return [...ofFaults, ...ofFencing];
 }
 
 /** The path of a scratch directory differs in each run, so a file in it gets its relative name. */

@@ -59,3 +59,10 @@ test.each([
 test('a built-in fault between members is in doubt too', async () => {
   expect(await notesOf([{ ...CUT, between: ['s1', 'rest'] }, CLIENT])).toEqual([TRAFFIC, 'doubts']);
 });
+
+test.each([
+  ['s2', [DISK, 'doubts']],
+  ['c1', []],
+])('a fencing command that powers off %s is noted with %j', async (host, notes) => {
+  expect(await notesOf([{ host: 's1', run: `quorate-cut-power ${host}` }])).toEqual(notes);
+});

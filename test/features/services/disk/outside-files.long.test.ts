@@ -78,6 +78,10 @@ describe.skipIf(lacksDisks)('a power failure', () => {
       'the file of a process that was killed earlier',
       { ...OPEN_JOURNAL, faults: [{ fault: 'kill', process: 'Member', host: 's1' }, POWER_OFF] },
     ],
+    [
+      'an open file, if a fencing command cuts the power',
+      { ...OPEN_JOURNAL, faults: [{ host: 'c1', run: 'quorate-cut-power s1' }] },
+    ],
   ])('is doubted for %s', async (_, service) => {
     expect(await isDoubted(service)).toBe(true);
   });

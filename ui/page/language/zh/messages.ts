@@ -1061,6 +1061,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'keeps-unsynced-data': '会被杀死，但不会丢失未同步的数据',
   'add-synced':
     '请在集群中设置 `disk: { isolated: true }`。如果检查不依赖这种丢失，请改为加上 `synced: true`。',
+  'isolate-disk': '请在集群中设置 `disk: { isolated: true }`。',
   'wrote-no-data': '自时间线开始以来没有向数据目录写入任何内容，所以该故障没有检验任何数据',
   'write-before-fault':
     '请把服务的文件放在 {1} 或其镜像的卷中，并在时间线中、故障之前写入。阶段写入的数据算作已经写回。',
