@@ -143,7 +143,7 @@ async function format(
   const exists = await znode.exists();
   if (exists && !(await mayReplace())) return EXIT.declined;
 
-  if (exists && flags.includes('-force')) notePossibleHang(sys);
+  if (exists) notePossibleHang(sys);
   const error = exists && (await exceptionOf(() => znode.clear()));
   if (error) log.error(ZKFC_LOG, 'Unable to clear zk parent znode', error);
   else await znode.ensure();

@@ -1,13 +1,16 @@
-/** The note that a forced `zkfc -formatZK` can hang on the real software. */
+/** The note that `zkfc -formatZK` can hang on the real software if it deletes znodes. */
 
 import { expect, test } from 'vitest';
 import { play } from '../../../../support/play.ts';
 
+const FORCED = 'hdfs zkfc -formatZK -force';
+
 test.each([
-  ['3.3.6', 1, []],
-  ['3.3.6', 2, ['ZOOKEEPER-4504']],
-  ['3.4.2', 2, []],
-])('on Hadoop %s, formatting %i times notes %j', async (hadoop, repeat, bugs) => {
+  ['3.3.6', 1, FORCED, []],
+  ['3.3.6', 2, FORCED, ['ZOOKEEPER-4504']],
+  ['3.3.6', 2, 'echo Y | hdfs zkfc -formatZK', ['ZOOKEEPER-4504']],
+  ['3.4.2', 2, FORCED, []],
+])('on Hadoop %s, %i runs of `%s` note %j', async (hadoop, repeat, command, bugs) => {
   const run = await play({
     cluster: {
       software: { hadoop },
@@ -19,7 +22,7 @@ test.each([
     start: 'configured',
     timeline: [
       { host: 'm3', run: 'zkServer.sh start' },
-      { repeat, steps: [{ host: 'm1', run: 'hdfs zkfc -formatZK -force' }] },
+      { repeat, steps: [{ host: 'm1', run: command }] },
     ],
   });
   run.expectPassed();
