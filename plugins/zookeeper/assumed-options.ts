@@ -3,7 +3,8 @@
  * elsewhere, such as a systemd unit. Simulated servers get them from a script in /etc/profile.d.
  */
 
-import type { HostPlan } from '../../core/plugin/index.ts';
+import type { HostPlan, System } from '../../core/plugin/index.ts';
+import { msg } from '../../core/plugin/internal.ts';
 import { NETTY_FACTORY } from '../../core/plugin/zookeeper-engine.ts';
 import { javaBoolean } from '../../core/stdlib/java/index.ts';
 
@@ -53,4 +54,19 @@ export function optionsScript(host: HostPlan): string | undefined {
   if (options.length === 0) return undefined;
   const lines = options.map((option) => `\n  -Dzookeeper.${option}`);
   return `# What zoo.cfg needs and no file has.\nexport JVMFLAGS="${lines.join('')}"\n`;
+}
+
+/** A real server with only the cluster's files would fail, so a run in which a server gets such an option is in doubt. */
+export function noteAssumedOptions(sys: System, javaOptions: string): void {
+  const used = [FACTORY, STORES].filter(({ options }) =>
+    options.every((option) => javaOptions.includes(`-Dzookeeper.${option}`)),
+  );
+  if (used.length === 0 || !sys.disk.exists(OPTIONS_SCRIPT)) return;
+
+  for (const { key, needs } of used)
+    sys.caveat({
+      notModelled: msg`[key-without-option] ${key} without ${needs}`,
+      what: msg`[tls-option-assumed] the simulation sets that option in ${OPTIONS_SCRIPT}. A real server fails without it, so add it to zoo.cfg`,
+      isLenient: true,
+    });
 }

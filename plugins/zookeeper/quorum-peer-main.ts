@@ -16,6 +16,7 @@ import {
 } from '../../core/plugin/zookeeper-engine.ts';
 import { javaBoolean, javaStartError, reportSmallHeap } from '../../core/stdlib/java/index.ts';
 import { hasPermission, resolvePath } from '../linux/api.ts';
+import { noteAssumedOptions } from './assumed-options.ts';
 import type { Command } from './commands/java-tool.ts';
 import { EXIT_INVALID_INVOCATION, readTextIfExists } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
@@ -47,6 +48,7 @@ export const quorumPeerMain: Command = {
     if (refusal !== undefined) return sys.fail(EXIT_UNCAUGHT, refusal);
 
     reportSmallHeap(sys, javaOptions);
+    noteAssumedOptions(sys, javaOptions);
     const args = sys.argv.slice(1);
     const config = args.length === 1 ? fromFile(sys, args[0] as string) : fromArguments(sys, args);
     if (config === undefined) return EXIT_INVALID_INVOCATION;

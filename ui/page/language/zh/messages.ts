@@ -142,6 +142,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'multi-invalid-flags': '创建标志无效的 multi',
   'multi-rejected-whole': '真实服务器会以 MarshallingError 拒绝整个请求',
   'multi-create2': 'multi 中的 create2',
+  'key-without-option': '缺少 {2} 的 {1}',
+  'tls-option-assumed':
+    '模拟在 {1} 中设置了该选项。真实服务器没有它就会失败，所以请把它加入 zoo.cfg',
   'multi-lacks-stat': '其结果缺少真实服务器会返回的 Stat',
   'zkcli-piped-prompt': '`zkCli.sh` 从管道读取命令时的提示符',
   'zkcli-prints-prompts': '真实客户端还会输出提示符并回显命令，因此最后一行不是命令的结果',
