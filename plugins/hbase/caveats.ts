@@ -41,7 +41,6 @@ export const CAVEATS = {
   earlierEdits: {
     notModelled: msg`[edits-before-peer] the replication of edits that precede a peer`,
     what: msg`[edits-before-peer-effect] the peer gets only new edits. A real one also gets those in the current WAL`,
-    isMinor: true,
   },
   earlySplit: {
     notModelled: msg`[early-split] the wait before a new region can split or merge`,
