@@ -2,6 +2,7 @@
 
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { followLink, isReference, linkTarget } from '../fs/store-file-link.ts';
+import { tableNameOf } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 
 /** The default of `hbase.hbck.timelag`: a folder that changed more recently may belong to a running procedure. */
@@ -12,6 +13,16 @@ const RECOVERED_EDITS = 'recovered.edits';
 export async function versionErrors(fs: HBaseFileSystem): Promise<readonly string[]> {
   if (await fs.exists(fs.layout.version)) return [];
   return [`Version file does not exist in root dir ${fs.qualify(fs.root)}`];
+}
+
+/** The tables that have a folder, whether or not the master knows them. */
+export async function tableFolders(fs: HBaseFileSystem): Promise<TableName[]> {
+  const tables: TableName[] = [];
+  for (const namespace of await fs.names(`${fs.root}/data`)) {
+    const qualifiers = await fs.names(fs.layout.namespace(namespace));
+    tables.push(...qualifiers.map((qualifier) => tableNameOf(namespace, qualifier)));
+  }
+  return tables;
 }
 
 /** The encoded names of the regions that have a folder. */

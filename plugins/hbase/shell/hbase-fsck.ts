@@ -22,7 +22,7 @@ import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
 import type { ClusterStatus } from '../protocols/cluster-status.ts';
 import { META_TABLE } from '../protocols/names.ts';
 import type { ServerName, TableName } from '../protocols/regions.ts';
-import { folderErrors, regionFolders, versionErrors } from './fsck-files.ts';
+import { folderErrors, regionFolders, tableFolders, versionErrors } from './fsck-files.ts';
 
 const USAGE = `Usage: hbase hbck [-details] [-summary] [table]...
 Checks regions, and repairs nothing.
@@ -54,7 +54,7 @@ export const hbaseFsck: CommandDefinition = {
     const connection = new HBaseConnection(sys, Configuration.load(sys, ...HBASE_FILES));
     try {
       const errors = await new Check(sys, connection, args).run();
-      const what = msg`[hbck-checks-less] its status says nothing about the content of files, overlapping regions, or folders of unknown tables`;
+      const what = msg`[hbck-checks-less] its status says nothing about the content of files, or about overlapping regions`;
       sys.caveat({ notModelled: msg`[part-of-hbck] a part of hbck`, what, isMinor: true });
       sys.print(`${errors} inconsistencies detected.`);
       sys.print(`Status: ${errors === 0 ? 'OK' : 'INCONSISTENT'}`);
@@ -120,6 +120,8 @@ class Check {
     for (const text of await versionErrors(fs)) this.error(text);
 
     const listed = await admin.mentionedRegions();
+    const unknownTables = (await tableFolders(fs)).filter((name) => !names.has(name));
+    for (const name of unknownTables.filter(isChecked)) await this.checkFolders(fs, listed, name);
     for (const table of tables) await this.checkTable(fs, listed, ...table);
     return this.errors;
   }
@@ -170,8 +172,7 @@ class Check {
   ): Promise<void> {
     const before = this.errors;
     const isEnabled = (await this.connection.admin.tableState(name)) === 'ENABLED';
-    for (const text of await folderErrors(fs, name, listed, this.sys.clock.wall()))
-      this.error(text);
+    await this.checkFolders(fs, listed, name);
 
     const folders = await regionFolders(fs, name);
     const servers = new Set<ServerName>();
@@ -198,6 +199,15 @@ class Check {
     // Regions of a disabled table are not counted.
     this.print(`    Number of regions: ${isEnabled ? regions.length : 0}`);
     this.print(`    Deployed on:  ${[...servers].sort().join(' ')}`);
+  }
+
+  private async checkFolders(
+    fs: HBaseFileSystem,
+    listed: ReadonlySet<string>,
+    name: TableName,
+  ): Promise<void> {
+    for (const text of await folderErrors(fs, name, listed, this.sys.clock.wall()))
+      this.error(text);
   }
 
   private error(text: string): void {

@@ -1278,7 +1278,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '{1} 上的 NameNode 有丢失或副本不足的数据块；请查看 `hdfs fsck /`。如果某个 DataNode 的日志中有 ReplicaAlreadyExistsException，请对它运行 `hdfs dfsadmin -triggerBlockReport`',
   'hdfs-too-few-datanodes': '有 {1} 个 DataNode 能从 {2} 上的 NameNode 接收数据块，而它需要 {3} 个',
   'part-of-hbck': 'hbck 的一部分',
-  'hbck-checks-less': '它的状态不涉及文件的内容、重叠的 region 和未知表的目录',
+  'hbck-checks-less': '它的状态不涉及文件的内容和重叠的 region',
   'yarn-no-node': '{1} 上的 ResourceManager 没有正常工作的 NodeManager',
   'hbase-region-unserved': '{1} 有一个 region 未在 {2} 能连上且正常工作的 RegionServer 上打开',
   'no-kdc-in-reach': '{1} 连不上任何 KDC，因此取决于它已有的票据',
