@@ -73,7 +73,11 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // What is built is loaded as a user's Node loads it.
     server: { deps: { external: [/\/dist\//, /strip-types/, ...(isCoverage ? [] : [SOURCES])] } },
-    setupFiles: ['test/support/sources.ts', 'test/support/cpu/meter.ts'],
+    setupFiles: [
+      'test/support/sources.ts',
+      'test/support/short-timing.ts',
+      'test/support/cpu/meter.ts',
+    ],
     // All cores: what runs in one thread leaves the others idle. In a project, this would override the flag.
     ...(!process.argv.some((word) => word.startsWith('--maxWorkers')) && {
       maxWorkers: availableParallelism(),

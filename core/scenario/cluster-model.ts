@@ -89,6 +89,8 @@ export interface ClusterModel extends ClusterPlan {
   readonly startup: Readonly<Record<string, { readonly minMs: number; readonly maxMs: number }>>;
   /** Like `startup`, but for processes that start after the scenario's timeline has begun. */
   readonly restartTimes?: ClusterModel['startup'];
+  /** The entries of `restartTimes` that no file states. Undefined if there are none. */
+  readonly defaultRestartTimes?: ClusterModel['startup'];
   /** The default uptime for scenarios that start from the running cluster. A run reads only `ScenarioModel.uptime`. */
   readonly uptime?: DurationRange;
   /** The entries of `unknown:`. A run only reports them. */

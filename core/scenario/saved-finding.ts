@@ -7,6 +7,9 @@ import { tunedName } from './named-clusters.ts';
 /** Every finding's file begins with this text. Files without it are never overwritten. */
 export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
 
+/** The scenarios that `assess` and `rehearse` generate begin with this text. */
+const TRIAL_FILE_PREFIX = '# Written by `quorate ';
+
 export const FINDING_HEADING = headingOf(3);
 
 export const FINDING_BY_FORMAT: Readonly<Record<SavedFinding['format'], SavedFinding>> = {
@@ -43,13 +46,22 @@ export function withFindingFormat(cluster: LoadedCluster, fileText: string): Loa
 
 /** Undefined if the file is no finding. Findings of releases up to 0.1.4 name no format, and count as format 1. */
 function findingFormatOf(fileText: string): SavedFinding['format'] | undefined {
-  const hasLine = (start: string) => `\n${fileText.trimStart()}`.includes(`\n${start}`);
-  if (!hasLine(FINDING_FILE_PREFIX)) return undefined;
+  if (!hasLine(fileText, FINDING_FILE_PREFIX)) return undefined;
   return (
-    Object.values(FINDING_BY_FORMAT).find(({ format }) => hasLine(headingOf(format)))?.format ?? 1
+    Object.values(FINDING_BY_FORMAT).find(({ format }) => hasLine(fileText, headingOf(format)))
+      ?.format ?? 1
   );
 }
 
 function headingOf(format: SavedFinding['format']): string {
   return `${FINDING_FILE_PREFIX} (format ${format})`;
+}
+
+/** Whether Quorate wrote the file to repeat one of its runs. */
+export function isSavedRun(fileText: string): boolean {
+  return hasLine(fileText, FINDING_FILE_PREFIX) || hasLine(fileText, TRIAL_FILE_PREFIX);
+}
+
+function hasLine(fileText: string, start: string): boolean {
+  return `\n${fileText.trimStart()}`.includes(`\n${start}`);
 }

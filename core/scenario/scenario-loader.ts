@@ -4,11 +4,12 @@ import { msg } from '../base/errors/message.ts';
 import { collectInto, problem } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../plugin/values/source.ts';
 import { ClusterLoader, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
+import { withoutDefaultRestartTimes } from './default-timing.ts';
 import { cellTitle, matrixAxisValues, mergeProblems, readMatrix } from './expand/matrix.ts';
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
 import type { ScenarioModel } from './model.ts';
-import { contextOfFinding, withFindingFormat } from './saved-finding.ts';
+import { contextOfFinding, isSavedRun, withFindingFormat } from './saved-finding.ts';
 import { readScenario } from './validate/scenario.ts';
 import type { StepSources } from './validate/scope-context.ts';
 import { entryOf } from './validate/shape.ts';
@@ -65,15 +66,23 @@ export async function loadScenarioFile(
 
   // `params` and `matrix` declare the values, so nothing is substituted in them.
   const entries = root.entries.filter(({ key }) => key !== 'params' && key !== 'matrix');
-  const loadCluster = cachedClusterLoader(file, context);
-  const timelineEnd = lastTimelineLine(root, context.sources.texts.get(file) ?? '');
-  const { use, uptime } = context;
+  const text = context.sources.texts.get(file) ?? '';
+  const timelineEnd = lastTimelineLine(root, text);
+
+  // A saved run must repeat exactly, and an answer to an exercise must get the same grade everywhere. So both have only
+  // the timing that their files state.
+  const statesTiming = isSavedRun(text) || entryOf(root, 'exercise') !== undefined;
+  const uptime = statesTiming && !context.uptime?.overrides ? undefined : context.uptime;
+  const loadCluster = cachedClusterLoader(file, contextOfFinding(context, text), (cluster) =>
+    withFindingFormat(statesTiming ? withStatedTiming(cluster) : cluster, text),
+  );
+
   const shared = {
     file,
     unexpanded: root,
     timelineEnd,
     axes: matrixAxisValues(cells),
-    use,
+    use: context.use,
     uptime,
     given: flagTexts,
   };
@@ -115,8 +124,17 @@ function lastTimelineLine({ entries }: MapNode, text: string): number {
   return Math.max(entries[timelineIndex]?.keyAt.line ?? 1, nextKeyLine - 1);
 }
 
+function withStatedTiming(cluster: LoadedCluster): LoadedCluster {
+  const model = withoutDefaultRestartTimes(cluster.model);
+  return model === cluster.model ? cluster : { ...cluster, model };
+}
+
 /** Returns a loader that loads a cluster once for all matrix cells, but reports its problems to every cell. */
-function cachedClusterLoader(file: string, context: LoadContext) {
+function cachedClusterLoader(
+  file: string,
+  context: LoadContext,
+  adapt: (cluster: LoadedCluster) => LoadedCluster,
+) {
   const loaded = new Map<
     SourceNode,
     { cluster: LoadedCluster | undefined; clusterProblems: Problem[] }
@@ -124,10 +142,8 @@ function cachedClusterLoader(file: string, context: LoadContext) {
   return async (node: SourceNode, problems: Problem[]) => {
     if (!loaded.has(node)) {
       const clusterProblems: Problem[] = [];
-      const text = context.sources.texts.get(file) ?? '';
-      const loader = new ClusterLoader(contextOfFinding(context, text), clusterProblems);
-      const cluster = await loader.clusterOf(file, node);
-      loaded.set(node, { cluster: cluster && withFindingFormat(cluster, text), clusterProblems });
+      const cluster = await new ClusterLoader(context, clusterProblems).clusterOf(file, node);
+      loaded.set(node, { cluster: cluster && adapt(cluster), clusterProblems });
     }
     const { cluster, clusterProblems } = loaded.get(node)!;
     problems.push(...clusterProblems);

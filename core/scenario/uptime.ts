@@ -10,7 +10,7 @@ import type { ScenarioResult } from '../result/result.ts';
 /** An uptime from outside the scenario and cluster files. */
 export interface UptimeSetting {
   readonly range: DurationRange;
-  /** True for `--uptime`, which overrides the files. The configuration file only supplies a default. */
+  /** True for `--uptime`, which overrides the files. The configuration file and the default do not. */
   readonly overrides: boolean;
 }
 

@@ -45,7 +45,8 @@ const KEYS = {
   uptime: {
     shape: 'text',
     decides: true,
-    about: 'The uptime, such as `1m..10m`, unless the scenario or its cluster sets one',
+    about:
+      'The uptime, such as `1m..10m`, unless the scenario or its cluster sets one. Default: `35s..335s`',
   },
   executor: { shape: 'text', decides: false, about: '`threads`, `inline` or `real`' },
   slack: {

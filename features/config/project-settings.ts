@@ -2,6 +2,7 @@
 
 import { booleanOf } from '../../core/base/util/booleans.ts';
 import { type DecidingSettings, NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
+import { DEFAULT_TIMING } from '../../core/scenario/default-timing.ts';
 import { hasConfig } from './find.ts';
 
 export interface ProjectSettings {
@@ -18,7 +19,7 @@ export async function loadProjectSettings(
   choice: string | boolean,
   directory = process.cwd(),
 ): Promise<ProjectSettings> {
-  const none = { settings: NO_SETTINGS, file: undefined };
+  const none = { settings: defaultSettings(), file: undefined };
   if (choice === false || (choice === true && !hasConfig(directory))) return none;
   const [{ loadConfig }, { readSettings }] = await Promise.all([
     import('./load.ts'),
@@ -33,16 +34,20 @@ export async function loadProjectSettings(
  * @throws QuorateError with a code `config/…`; ConfigProblems
  */
 export async function loadSettingsForPlay(directory: string): Promise<DecidingSettings> {
-  if (!hasConfig(directory)) return NO_SETTINGS;
+  if (!hasConfig(directory)) return defaultSettings();
 
   const [{ loadConfig }, { readSettings }] = await Promise.all([
     import('./load.ts'),
     import('./settings.ts'),
   ]);
   const config = await loadConfig(undefined, directory);
-  if (!config) return NO_SETTINGS;
+  if (!config) return defaultSettings();
 
   const applyToPlay = config.root.entries.find(({ key }) => key === 'applyToPlay')?.value;
   const isDeclined = applyToPlay?.kind === 'scalar' && booleanOf(applyToPlay.text) === false;
-  return isDeclined ? NO_SETTINGS : readSettings(config);
+  return isDeclined ? defaultSettings() : readSettings(config);
+}
+
+function defaultSettings(): DecidingSettings {
+  return { ...NO_SETTINGS, uptime: DEFAULT_TIMING.uptime() };
 }

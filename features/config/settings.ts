@@ -3,6 +3,7 @@
 import { booleanOf } from '../../core/base/util/booleans.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
+import { DEFAULT_TIMING } from '../../core/scenario/default-timing.ts';
 import { keyOf, readStrings, readValue, type ValueParser } from './entries.ts';
 import { type DecidingKey, isMapShape } from './keys.ts';
 import type { LoadedConfig } from './load.ts';
@@ -33,7 +34,7 @@ export function readSettings(config: LoadedConfig): DecidingSettings {
   const { seed, seeds, uptime, software, maxTime, strict = true } = readValues(config);
   return {
     seeds: seeds ?? (seed === undefined ? undefined : [seed]),
-    uptime: uptime && { range: uptime, overrides: false },
+    uptime: uptime ? { range: uptime, overrides: false } : DEFAULT_TIMING.uptime(),
     software,
     maxTime,
     isStrict: strict,

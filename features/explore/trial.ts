@@ -5,6 +5,7 @@ import type { ScenarioResult } from '../../core/result/result.ts';
 import { withCaveatsNoted } from '../../core/runner/verdict/caveat-notes.ts';
 import { applyNotes } from '../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../core/scenario/blank.ts';
+import { formatDefaultRestartTimes } from '../../core/scenario/default-timing.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
 import { stepsBeforeEarlyEnd } from '../services/early-end.ts';
@@ -57,7 +58,13 @@ export function buildStormCluster(
   const lengthMs = kind === 'swarm' ? USUAL_STORM_MS + totalWaitUs(actions) / 1_000 : outageMs;
   const events = Math.ceil(subject.maxEvents * Math.max(1, lengthMs / USUAL_STORM_MS));
   const limits = isLimited ? [{ limits: { events } }] : [];
-  return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
+
+  // A finding takes no defaults, so it must state these.
+  const restartTimes = formatDefaultRestartTimes(subject.cluster);
+  const timing = restartTimes ? [{ 'restart-times': restartTimes }] : [];
+
+  const confLayers = layers.map((conf) => ({ conf }));
+  return applyClusterLayers(subject.written, [...confLayers, ...limits, ...timing]);
 }
 
 /** Bounds the memory of an exploration that runs for hours. Scenarios repeat within the shrinking of one storm. */

@@ -40,6 +40,7 @@ const ENTRIES = [
   // For tests, which run many scenarios.
   'features/run/run.ts',
   'core/scenario/load-scenarios.ts',
+  'core/scenario/default-timing.ts',
   'features/import/index.ts',
   'features/real/compare/compare.ts',
   'bench/raw-client.ts',

@@ -2,6 +2,7 @@
 
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
+import { withoutDefaultRestartTimes } from '../../../core/scenario/default-timing.ts';
 import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
@@ -51,7 +52,13 @@ export async function planComparison(
   const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
   // The simulation may try other seeds, which must keep the real run's durations.
   const fixed = withFixedUptime(withDrawnDurations(part.scenario, seed), uptimeMs);
-  const { played, output, violatedInvariant } = await simulate(fixed, { processes: !saved }, pool);
+  // The default restart times stand for any machine, up to a busy one, but the real run has had just one.
+  const asStated = { ...fixed, cluster: withoutDefaultRestartTimes(fixed.cluster) };
+  const { played, output, violatedInvariant } = await simulate(
+    asStated,
+    { processes: !saved },
+    pool,
+  );
   const { result: first, processes = [] } = output;
   if (isBrokenRun(first)) return brokenComparison(scenario, first);
 

@@ -9,6 +9,7 @@ import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { defaultJunitFormat } from '../../output/outputs.ts';
 import type { AppliedConfig } from '../command.ts';
+import { defaultUptime } from './run-arguments.ts';
 import type { RunSettings } from './settings.ts';
 import { toFlagName } from './settings.ts';
 
@@ -67,8 +68,10 @@ function formatValue(flag: keyof RunFlags, flags: RunFlags, settings: RunSetting
     case 'timeout':
     case 'maxTime':
       return flags[flag] === undefined ? NONE : formatDuration(flags[flag]);
-    case 'uptime':
-      return flags.uptime ? formatDurationRange(flags.uptime) : NONE;
+    case 'uptime': {
+      const range = flags.uptime ?? defaultUptime(settings)?.range;
+      return range ? formatDurationRange(range) : NONE;
+    }
     case 'slack':
       return flags.slack === undefined ? '30s' : formatDuration(flags.slack);
     case 'software':

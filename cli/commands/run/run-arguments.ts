@@ -1,6 +1,7 @@
 /** What `quorate run` is asked to do, and the runs that its filters select. */
 
 import type { DecidingSettings } from '../../../core/scenario/deciding-settings.ts';
+import { DEFAULT_TIMING } from '../../../core/scenario/default-timing.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { UptimeSetting } from '../../../core/scenario/uptime.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -28,7 +29,13 @@ export interface LoadedRuns {
 
 export function decidingSettings({ flags, settings, uptime }: RunArguments): DecidingSettings {
   const { software, maxTime } = flags;
-  return { software, uptime, maxTime, seeds: settings.seeds, isStrict: settings.isStrict };
+  const { seeds, isStrict } = settings;
+  return { software, uptime: uptime ?? defaultUptime(settings), maxTime, seeds, isStrict };
+}
+
+/** Real software gets none, since it would have to idle in wall-clock time. */
+export function defaultUptime({ executor }: RunSettings): UptimeSetting | undefined {
+  return executor === 'real' ? undefined : DEFAULT_TIMING.uptime();
 }
 
 export function selectAll(

@@ -124,7 +124,7 @@ export const CLUSTER_KEYWORDS = {
   },
   'restart-times': {
     about:
-      'Startup times by program that apply once the timeline has started, to model slow restarts',
+      'Startup times by program that apply once the timeline has started. Default: `1s..8s` for each Java daemon that is not under `startup`',
     takes: 'startup',
     example: 'restart-times: { NameNode: 10m }',
   },

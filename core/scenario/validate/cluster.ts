@@ -1,13 +1,15 @@
 /** Builds a cluster after `extends` is resolved. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { mapValues } from '../../base/util/records.ts';
+import { mapValues, omit } from '../../base/util/records.ts';
 import { releaseDifferencesFor } from '../../plugin/declarations/releases.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
 import { readOptions } from '../../plugin/values/options.ts';
 import { report } from '../../plugin/values/problem.ts';
 import type { MapNode } from '../../plugin/values/source.ts';
 import { type Options, plainContext } from '../../plugin/values/type.ts';
 import { type ReadContext, t, type Values } from '../../plugin/values/types.ts';
+import { DEFAULT_TIMING } from '../default-timing.ts';
 import { CLUSTER_KEYWORDS } from '../grammar/cluster-words.ts';
 import { otherLevelHint } from '../grammar/file-levels.ts';
 import { CLUSTER_KEYS } from '../grammar/index.ts';
@@ -106,10 +108,29 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
     ...restartPolicies,
     epochMs,
     startup,
-    ...(Object.keys(restartTimes).length > 0 && { restartTimes }),
+    ...completeRestartTimes({ hosts: planned, startup, restartTimes }, registry),
     ...(uptime && { uptime }),
     ...(assumed.length > 0 && { assumed }),
     limits,
+  };
+}
+
+/** Adds the defaults. A role under `startup` gets none, since that time applies to its restarts too. */
+function completeRestartTimes(
+  {
+    hosts,
+    startup,
+    restartTimes: stated,
+  }: Pick<ClusterModel, 'hosts' | 'startup' | 'restartTimes'>,
+  registry: Registry,
+): Pick<ClusterModel, 'restartTimes' | 'defaultRestartTimes'> {
+  const statedRoles = Object.keys({ ...startup, ...stated });
+  const defaults = omit(DEFAULT_TIMING.restartTimes(hosts, registry), statedRoles);
+  const restartTimes = { ...stated, ...defaults };
+
+  return {
+    ...(Object.keys(restartTimes).length > 0 && { restartTimes }),
+    ...(Object.keys(defaults).length > 0 && { defaultRestartTimes: defaults }),
   };
 }
 

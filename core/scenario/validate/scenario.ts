@@ -200,7 +200,7 @@ function readStart(root: MapNode, stages: Stages, scope: Scope) {
   return { start, image: 'configured' as const, setup: [] };
 }
 
-/** In order of precedence: `--uptime`, the scenario, the cluster, the configuration file. */
+/** In order of precedence: `--uptime`, the scenario, the cluster, the configuration file or the default. */
 function readUptime(
   { root, cluster, uptime: setting }: ScenarioDocument,
   start: string,

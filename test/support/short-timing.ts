@@ -1,0 +1,5 @@
+/** Runs before each test file. */
+
+import { useShortTiming } from './timing.ts';
+
+useShortTiming();
