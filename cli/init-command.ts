@@ -2,9 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { parse } from 'yaml';
 import { QuorateError } from '../core/base/errors/quorate-error.ts';
-import { unique } from '../core/base/util/lists.ts';
 import { BUILT_IN_PLUGINS } from '../core/plugin/loading/registry.ts';
 import { didYouMean } from '../core/plugin/values/names.ts';
 import { formatList } from '../core/plugin/values/problem.ts';
@@ -12,7 +10,7 @@ import { quoted } from '../core/plugin/values/shell-words.ts';
 import { CLUSTER_NAMES, NAME_PREFIX, namedClusterText } from '../core/scenario/named-clusters.ts';
 import { packageVersion } from '../core/scenario/version.ts';
 import { CONFIG_FILE_NAMES } from '../features/config/find.ts';
-import { CLUSTER_FILE, formatRestartTimes, importCluster } from '../features/import/index.ts';
+import { CLUSTER_FILE, importCluster } from '../features/import/index.ts';
 import { STARTER_SCENARIO_FILE } from '../features/trials/starter-scenario.ts';
 import { capitalized } from '../report/document/wording.ts';
 import type { Style } from '../report/text/style.ts';
@@ -222,9 +220,7 @@ function clusterName(text = 'zookeeper'): string {
 function projectFiles(cluster: string, replacements: readonly Replacement[]): Map<string, string> {
   const files = templateFiles('project', replacements);
   const builtInClusterText = namedClusterText(NAME_PREFIX + cluster)!;
-  const hosts: Record<string, { roles?: string[] }> = parse(builtInClusterText).hosts;
-  const roles = unique(Object.values(hosts).flatMap(({ roles = [] }) => roles));
-  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + builtInClusterText + formatRestartTimes(roles));
+  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + builtInClusterText);
   const firstScenario = templateFiles('first', replacements).get(`${cluster}.yaml`);
   files.set('first.yaml', files.get('first.yaml') + firstScenario!);
   return files;

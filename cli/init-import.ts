@@ -17,8 +17,6 @@ import {
   isStandIn,
   isUrl,
   listFolderRisks,
-  unmeasuredRoles,
-  withRestartTimes,
 } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
 import { starterScenarios } from '../features/trials/starter-scenario.ts';
@@ -106,7 +104,6 @@ function addClusterFiles(files: Map<string, string>, imported: ImportedCluster):
 
   // No later command may depend on a running cluster, so its files are saved.
   for (const [path, text] of imported.files) files.set(path, text);
-  files.set(CLUSTER_FILE, withRestartTimes(files.get(CLUSTER_FILE)!, unmeasuredRoles(imported)));
 }
 
 /** Also boots the cluster once, and prints how that went. */

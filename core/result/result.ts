@@ -78,8 +78,6 @@ export interface ScenarioResult {
   readonly exercised?: readonly string[];
   /** Only with `--verbose`, in a strict run whose steps have passed: the watch that each check got. */
   readonly watches?: readonly CheckWatch[];
-  /** The roles that take about the same time to restart with every seed. Present only until the sweep is judged. */
-  readonly unvariedRestarts?: readonly string[];
   /** The sync properties that affected a file when a host lost power. Present only until the run is judged. */
   readonly syncEffects?: readonly SyncOfHost[];
   /** Points at which the real software may behave differently, earliest first. Absent if none. */

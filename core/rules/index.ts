@@ -10,7 +10,6 @@ import { findingDiverged } from './faults/finding-diverged.ts';
 import { healedAtOnce } from './faults/healed-at-once.ts';
 import { misplacedOption } from './faults/misplaced-option.ts';
 import { nothingTorn } from './faults/nothing-torn.ts';
-import { sameRestartTimes } from './faults/same-restart-times.ts';
 import { shutdownNeverBegan } from './faults/shutdown-never-began.ts';
 import { addedVoter } from './files/added-voter.ts';
 import { cannotMatch } from './files/cannot-match.ts';
@@ -86,7 +85,6 @@ export const CORE_RULES = [
   healedAtOnce,
   misplacedOption,
   nothingTorn,
-  sameRestartTimes,
   shutdownNeverBegan,
   addedVoter,
   cannotMatch,

@@ -21,9 +21,6 @@ export interface SavedFinding {
   readonly methodAliases?: Readonly<Record<string, string>>;
 }
 
-/** For `restart-times`. A JVM starts in about 1 s on an idle machine, and took up to 8 s on a busy one. */
-export const REALISTIC_RESTART_TIME = '1s..10s';
-
 /** Microseconds of virtual time. */
 export type Micros = number;
 

@@ -10,7 +10,6 @@ import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
 import { CLUSTER_FILE, type ImportedCluster } from './imported.ts';
 import type { ConfLayer } from './layers.ts';
-import { formatRestartTimes, unmeasuredRoles } from './restart-times.ts';
 
 const SCHEMA_LINES = '# yaml-language-server: $schema=./schemas/cluster.json\n#\n';
 const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
@@ -83,7 +82,6 @@ export function formatProjectFile(imported: ImportedCluster): string {
     ),
     commentLine(`\`npx quorate explain ${CLUSTER_FILE}\` shows the result.`),
     `source: ${flowYaml(relativeReference(into, resolve(path)))}\n`,
-    formatRestartTimes(unmeasuredRoles(imported)),
     commentLine(
       'A host takes `rack`, `site`, `ip` and `daemons`, or is `removed`. An empty entry changes nothing.',
     ),

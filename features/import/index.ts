@@ -42,7 +42,6 @@ export {
   OWN_RACKS,
   unrackedDaemons,
 } from './racks.ts';
-export { formatRestartTimes, unmeasuredRoles, withRestartTimes } from './restart-times.ts';
 export { racksOfScript, type ScriptRacks } from './script-racks.ts';
 export { interpolate } from './sources/env-file.ts';
 export { assumedNames, isStandIn, servicesOf, standInsNamedIn, standInsOf } from './stand-ins.ts';

@@ -18,8 +18,7 @@ import type {
 
 export const JSON_SCHEMA_VERSION = 3;
 
-export interface JsonScenario
-  extends Omit<ScenarioReport, 'failure' | 'unvariedRestarts' | 'syncEffects'> {
+export interface JsonScenario extends Omit<ScenarioReport, 'failure' | 'syncEffects'> {
   readonly failure: JsonFailure | undefined;
   /** Derived from `passed` and `failure`. */
   readonly verdict?: RunVerdict;

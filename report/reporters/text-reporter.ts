@@ -15,7 +15,6 @@ import type {
   ScenarioReport,
 } from '../reporter.ts';
 import { formatTotals, formatValidationSummary } from '../summary/totals.ts';
-import { formatUnvariedUptime } from '../summary/uptime.ts';
 import { printableLines } from '../text/clean.ts';
 import { fitLines } from '../text/fit.ts';
 import { type Style, styleFor } from '../text/style.ts';
@@ -75,8 +74,6 @@ export abstract class TextReporter implements Reporter {
   protected printEnd(summary: RunSummary, omitTotals = false): void {
     const { options, style, info } = this;
     this.print(summary.errors.flatMap((error) => formatError(error, style)));
-    if (info?.seeds && info.seeds.length > 1)
-      this.print(formatUnvariedUptime(summary.scenarios, style));
     if (info?.mode === 'run') this.print(omitTotals ? [] : formatTotals(summary, info, style));
     else if (info) {
       const warnings = summary.warnings.filter((warning) => !info.isAccepted?.(warning));

@@ -32,7 +32,7 @@ timeline:
     steps:
       - { host: old, run: zkServer.sh start }
       - expect: { role: QuorumPeerMain, host: old, is: follower }
-        within: 20s # its start takes up to 10 s: see `restart-times` in cluster.yaml
+        within: 20s # its start takes up to 8 s
 
 # Checked continuously, from the first step to the last.
 never: { count: leader QuorumPeerMain, is: at least 2 }

@@ -19,7 +19,7 @@ jobs:
       - run: npm ci
       - run: |
           last=$((${{ github.run_number }} * 800))
-          npx quorate run --seeds "$((last - 799))..$last" --uptime 1m..10m --shard ${{ matrix.shard }}/8 --reporter blob=reports/${{ matrix.shard }}.json
+          npx quorate run --seeds "$((last - 799))..$last" --shard ${{ matrix.shard }}/8 --reporter blob=reports/${{ matrix.shard }}.json
       - uses: actions/upload-artifact@v7
         if: always()
         with: { name: "report-${{ matrix.shard }}", path: reports, overwrite: true }

@@ -24,7 +24,7 @@ spec:
             - -c
             - >-
               report=/reports/seeds/$(cat /build-id)/$JOB_COMPLETION_INDEX.json;
-              npx quorate run --seeds 1..800 --uptime 1m..10m --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
+              npx quorate run --seeds 1..800 --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
               --reporter blob=$report; test $? -lt 2 && test -s $report
           resources: { requests: { cpu: "1", memory: 2Gi } }
           volumeMounts: [{ name: reports, mountPath: /reports }]

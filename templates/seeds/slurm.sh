@@ -7,7 +7,7 @@ mkdir -p reports
 
 array=$(sbatch --parsable --array=1-8 --cpus-per-task=1 --mem=2G --time=60 --output=reports/%A-%a.log <<'END'
 #!/bin/sh
-npx quorate run --seeds 1..800 --uptime 1m..10m --jobs 1 --shard "$SLURM_ARRAY_TASK_ID/8" \
+npx quorate run --seeds 1..800 --jobs 1 --shard "$SLURM_ARRAY_TASK_ID/8" \
   --reporter "blob=reports/$SLURM_ARRAY_JOB_ID/$SLURM_ARRAY_TASK_ID.json"
 END
 ) || exit 2

@@ -16,7 +16,7 @@ export const cachedAddress: Rule = {
   effect: 'doubts',
   message:
     "it resolved {name} only from its JVM's DNS cache, so the result may depend on the uptime",
-  hint: 'Add `uptime: 1m..10m`, so that the entries from the start have expired. If the note remains, wait for 30 s after the name is gone.',
+  hint: 'Wait for 30 s after the name is gone, so that the entry has expired.',
   judge: {
     'resolved-only-from-cache': ({ name }) => ({ facts: { name } }),
   },

@@ -20,9 +20,6 @@ import { observeUnusedPorts } from '../annotations/unused-ports.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
-/** If a role's declared start-up time varies by less than this, it counts as fixed. */
-const MIN_STARTUP_SPREAD_MS = 1_000;
-
 export function summarize(
   { scenario, options, timelineRun, names, invariantNotes, traceCaveats, startedAtMs }: PreparedRun,
   { outcome, evidence, histories, annotations }: Execution,
@@ -35,7 +32,6 @@ export function summarize(
   const exercised = timelineRun.judge.withdrawn;
   const checkedMeasures = measures.checked;
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
-  const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, timelineRun) : [];
 
   const notes = [
     ...timelineRun.judge.notes,
@@ -47,7 +43,6 @@ export function summarize(
     ...withNotes(blankResult(scenario, options), notes),
     interrupted: evidence.wasInterrupted,
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
-    ...(unvariedRestarts.length > 0 && { unvariedRestarts }),
     ...(timelineRun.replayWatch && { experiment: timelineRun.replayWatch.result }),
     workloads: timelineRun.workloads.results.map((result) => histories.addTo(result)),
     ...collectCappedTimes(annotations, registry, scenario),
@@ -69,20 +64,6 @@ export function summarize(
     virtualTimeMs: outcome.end / 1_000,
     wallTimeMs: performance.now() - startedAtMs,
   };
-}
-
-/** The restarted roles whose start-up time hardly depends on the seed. */
-function findUnvariedRestarts(
-  { cluster, cell }: ScenarioModel,
-  { supervisor, registry }: PreparedRun['timelineRun'],
-): string[] {
-  return [...supervisor.restartedRoles].filter((role) => {
-    const given = cluster.restartTimes?.[role] ?? cluster.startup[role];
-    // A fixed time does not count in a matrix, whose cells may each set a different one.
-    if (given) return given.minMs === given.maxMs && Object.keys(cell).length === 0;
-    const declared = registry.roles.get(role)?.definition.startup;
-    return !declared || declared.maxMs - declared.minMs < MIN_STARTUP_SPREAD_MS;
-  });
 }
 
 function collectAssumptions({ cluster }: ScenarioModel): Pick<ScenarioResult, 'assumptions'> {

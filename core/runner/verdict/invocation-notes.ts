@@ -3,7 +3,6 @@
 import type { Observation } from '../../base/observation.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { Judge, noteKey } from '../../rules/judge.ts';
-import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
 import { stepsAfterSetup } from '../../timeline/assertions/step-order.ts';
@@ -17,7 +16,6 @@ interface InvocationFacts {
   readonly isSweep: boolean;
   readonly needsChecks: boolean;
   readonly needsUsedWaivers: boolean;
-  readonly unvariedRestarts: readonly string[];
   /** What the steps of a strict run have done to the cluster. */
   readonly actions?: readonly Action[] | undefined;
 }
@@ -25,7 +23,7 @@ interface InvocationFacts {
 export function withNotesOfInvocation<R extends ScenarioResult>(
   result: R,
   scenario: ScenarioModel,
-  { isSweep, needsChecks, needsUsedWaivers, unvariedRestarts, actions = [] }: InvocationFacts,
+  { isSweep, needsChecks, needsUsedWaivers, actions = [] }: InvocationFacts,
 ): R {
   const {
     at,
@@ -35,10 +33,6 @@ export function withNotesOfInvocation<R extends ScenarioResult>(
 
   if (limit) judge.observe({ kind: 'seed-limits', isSweep }, { title: 'over-seeds', at: limit.at });
   if (needsChecks) judge.observe(checksOf(scenario, actions), { title: 'timeline', at });
-  if (isSweep) {
-    const restarts = { roles: unvariedRestarts, realisticRange: REALISTIC_RESTART_TIME };
-    judge.observe({ kind: 'unvaried-restarts', ...restarts }, { title: 'restart-times', at });
-  }
 
   const noted = withRulings(result, judge, isSweep);
   return needsUsedWaivers ? withRulings(noted, judgeWaivers(noted, scenario), isSweep) : noted;

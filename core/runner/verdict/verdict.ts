@@ -158,7 +158,7 @@ export async function settleNotes(
     runAll,
   }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
-  let { watchRecord, syncEffects: _effects, unvariedRestarts = [], ...result } = executed;
+  let { watchRecord, syncEffects: _effects, ...result } = executed;
   let { wallTimeMs } = result;
   const timedReplay: Replayer | undefined =
     replay && !result.realProcesses
@@ -203,7 +203,6 @@ export async function settleNotes(
     isSweep,
     needsChecks: isWhole && !isInTest,
     needsUsedWaivers: isWhole && result.passed,
-    unvariedRestarts,
     actions: watchRecord?.actions,
   });
 }

@@ -19,7 +19,6 @@ import type { Members } from '../view/members.ts';
 import type { ViewSources } from '../view/step-view.ts';
 import { type Commands, PATIENCE_US, type TypedCommand, untilExitOrPrompt } from './commands.ts';
 import { ContainerRestarts, restartPolicyOf } from './container-restarts.ts';
-import { watchRestartedRoles } from './restarted-roles.ts';
 import type { Shutdowns } from './shutdowns.ts';
 import { hasUnit } from './systemd-units.ts';
 
@@ -73,8 +72,6 @@ export class Supervisor implements RunObserver {
   private readonly containers = new Map<string, ContainerRestarts>();
   /** The starts that are scheduled, queued or running. */
   private readonly pendingStarts = new Set<PendingStart>();
-  /** The roles that have started again. Empty if the run cannot set how long that takes. */
-  restartedRoles: ReadonlySet<string> = new Set();
   /** Whether daemons that exit are restarted by the rule `AFTER_HEALING`. Set by `keepRunning`. */
   private isHealing = false;
   private systemd: Systemd | undefined;
@@ -107,8 +104,6 @@ export class Supervisor implements RunObserver {
       for (const { name } of scenario.cluster.hosts)
         timeline.send(name, { verb: 'startup', program, ...time });
     }
-
-    this.restartedRoles = watchRestartedRoles(this.context);
   }
 
   /** Tracks which systemd units are stopped or enabled, and starts the enabled ones at boot. */

@@ -1,7 +1,6 @@
 # A beacon with a deliberate bug. The invariant must detect it.
 name: a beacon that skips its disk writes repeats a number
 cluster: ./cluster.yaml
-uptime: 1m..10m
 timeline:
   - { fault: beacon/skip-write, host: m1 }
   - wait: 5s

@@ -1,6 +1,5 @@
 name: the standby takes over when the leader loses power
 cluster: ../clusters/small.yaml
-uptime: 1m..10m
 workloads:
   editors: { workload: bulletin/edit, host: c1 }
 timeline:

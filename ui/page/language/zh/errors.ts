@@ -839,15 +839,11 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   ],
   'check/cached-address': [
     '它仅靠 JVM 的 DNS 缓存才解析出 {name}，因此结果可能取决于集群已运行的时长',
-    '请用 `--seeds 1..10 --uptime 1m..10m` 尝试不同的缓存时间点。',
+    '请在名称失效后等待 30 秒，让缓存项过期。',
   ],
   'check/nothing-torn': [
     '`torn` 没有撕裂任何写入，因为{why}',
     '请在断电期间运行会写入的负载，或去掉 `torn`。只有向非空文件追加、且大小不是 512 的约数的写入才会被撕裂。',
-  ],
-  'check/same-restart-times': [
-    '每个种子重启 {roles} 的耗时都差不多，因此过短的等待可能不会被发现',
-    '请给集群设置一个范围：`{setting}`。',
   ],
   'check/loss-excused': ['它接受了场景自己要求的丢失：{why}', '请检查所需的数据是否还在。'],
   'check/no-operations': [
