@@ -3,10 +3,7 @@
 # edit from the page cache, and starts the next segment after it. A power failure then loses the edit.
 name: a failed sync followed by a power failure leaves a gap in the edit log
 matrix: { cure: ["true", hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace] }
-cluster:
-  extends: ./small-hdfs.yaml
-  without:
-    { warning: check/not-modelled, because: the case assumes that the new image reaches the disk }
+cluster: ./small-hdfs.yaml
 timeline:
   - { fault: disk, host: m1, is: failing, as: disk }
   - { host: client, run: timeout 10 hdfs dfs -mkdir /tea, exit: any }
@@ -14,6 +11,7 @@ timeline:
   - { heal: daemons }
   - { expect: { role: NameNode, host: m1, is: active }, within: 1m }
   - { host: m1, run: "${{ matrix.cure }}" }
+  - { wait: 40s, note: the NameNode does not sync a new image }
   - { fault: power-off, host: m1, for: 5s, as: power }
   - { wait: power }
   - { heal: daemons }

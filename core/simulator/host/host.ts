@@ -17,7 +17,6 @@ import type { Substitutions } from './process/substitutions.ts';
 import type { HostAudit } from './records/audit.ts';
 import type { CallRecorder } from './records/call-recorder.ts';
 import type { Caveat } from './records/caveat.ts';
-import type { ExtraSyncs } from './records/extra-syncs.ts';
 import type { Gap } from './records/gaps.ts';
 import type { LogWarnings } from './records/log-warnings.ts';
 import type { OptionalSyncs } from './records/optional-syncs.ts';
@@ -138,7 +137,6 @@ export interface Host {
   };
   readonly logWarnings: LogWarnings;
   readonly optionalSyncs: OptionalSyncs;
-  readonly extraSyncs: ExtraSyncs;
   readonly audit: HostAudit;
   readonly callLog: CallRecorder;
   readonly powered: boolean;

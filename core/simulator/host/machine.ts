@@ -24,7 +24,6 @@ import { callSite, type Process, ProcessEnded } from './process/process.ts';
 import { ProcessTable } from './process/process-table.ts';
 import { HostAudit } from './records/audit.ts';
 import { CallRecorder } from './records/call-recorder.ts';
-import { ExtraSyncs } from './records/extra-syncs.ts';
 import { HostCalls } from './records/host-calls.ts';
 import { LogWarnings } from './records/log-warnings.ts';
 import { OptionalSyncs } from './records/optional-syncs.ts';
@@ -41,7 +40,6 @@ export class Machine implements Host {
   readonly logWarnings = new LogWarnings((text) => this.audit.warns(text));
   readonly audit: HostAudit;
   readonly optionalSyncs: OptionalSyncs;
-  readonly extraSyncs: ExtraSyncs;
   readonly callLog: CallRecorder;
   powered = false;
   /** Called when a process of a user's plugin is about to run. */
@@ -72,7 +70,6 @@ export class Machine implements Host {
     });
 
     this.optionalSyncs = new OptionalSyncs(this.lane, this.disk);
-    this.extraSyncs = new ExtraSyncs(this.lane);
     this.net = new NetworkStack(this.lane, self, network, {
       wake: (owner, run) => this.wake(owner, run),
       checkBytes: () => this.checkBytes(),
@@ -215,8 +212,6 @@ export class Machine implements Host {
     const tears = tearingFault !== undefined;
     const { damaged, fileTears } = this.optionalSyncs.during(() => this.disk.crash(tears));
     if (tears) annotateTear(this.lane, { fault: tearingFault, files: fileTears });
-    for (const { process, caveat } of this.extraSyncs.takeAtPowerFailure())
-      this.control.recordCaveat(process, caveat);
 
     const unsynced = damaged.map((name) => `${UNSYNCED_PREFIX}${name}`);
     this.lane.emit(EVENT_KIND.poweredOff, {}, 0, unsynced);

@@ -349,7 +349,7 @@ export interface Disk {
   read(path: string, offset?: number, length?: number): Uint8Array;
   readText(path: string): string;
   /** Creates or truncates a file. @throws SystemError ENOENT (no such directory), EISDIR, ENOSPC */
-  write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): void;
+  write(path: string, content: Uint8Array | string, options?: WriteOptions): void;
   /** Creates the file if missing. If the disk fills up, writes as much as fits and then throws ENOSPC. */
   append(path: string, content: Uint8Array | string): void;
   /**
@@ -389,6 +389,15 @@ export interface Disk {
   freeBytes(path?: string): number;
   /** The size of the file system, including free space. */
   totalBytes(): number;
+}
+
+export interface WriteOptions {
+  readonly executable?: boolean;
+  /**
+   * Normally the seed picks how much unsynced data survives a power failure. With this option, none does before the
+   * write-back, as with a new file for which ext4 has not allocated blocks yet.
+   */
+  readonly isDelayed?: boolean;
 }
 
 /**
@@ -637,10 +646,9 @@ export interface System {
   reportOptionalSync?(sync: OptionalSync): void;
   /**
    * Asks whether the program may sync a file that it has just written, although the real software does not. It may
-   * unless the disk is isolated. A power failure from which that sync protects the file then gets the caveat. This call
-   * does not change the trace.
+   * if Quorate has started it, as in a built-in stage, unless the disk is isolated. This call does not change the trace.
    */
-  requestExtraSync?(caveat?: Caveat): boolean;
+  requestExtraSync?(): boolean;
   /**
    * Tells `cluster: redundant` which ZooKeeper sessions a daemon relies on. The ZooKeeper client does this. This call
    * does not change the trace.

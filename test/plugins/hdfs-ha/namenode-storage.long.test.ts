@@ -130,10 +130,10 @@ test('a NameNode that cannot write its local edits exits, even with healthy jour
   });
 });
 
+// These come before the image gets its name. A later power failure can empty it (unsynced-image.long.test.ts).
 test.for([
   ['fsync', 1],
   ['fsync', 2],
-  ['fsync', 3],
   ['rename', 1],
   ['rename', 2],
 ] as const)('power lost after %s %i of a checkpoint leaves an image that loads', async (at) => {

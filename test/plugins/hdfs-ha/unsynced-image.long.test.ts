@@ -3,20 +3,32 @@
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
 
+const CLUSTER = { hosts: { m1: { roles: ['NameNode', 'DataNode'] } } };
 const SAVE = { host: 'm1', run: 'hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace' };
 const POWER_OFF = { fault: 'power-off', host: 'm1' };
+const FORMAT = [
+  { host: 'm1', run: 'hdfs namenode -format' },
+  { host: 'm1', run: 'hdfs --daemon start namenode' },
+];
+const RECOVERY = [{ heal: 'everything' }, { host: 'm1', run: 'hdfs dfs -test -d /', within: '1m' }];
 
 test.each([
-  ['after a save', [SAVE, POWER_OFF], true],
-  ['after its write-back', [SAVE, { wait: '35s' }, POWER_OFF], false],
-  ['with `synced`', [SAVE, { ...POWER_OFF, synced: true }], false],
-  ['after the format', [POWER_OFF], false],
-])('without an isolated disk, is a power failure %s noted?', async (_, steps, isNoted) => {
-  const cluster = { hosts: { m1: { roles: ['NameNode', 'DataNode'] } } };
-  const timeline = [...steps, { heal: 'everything' }, { expect: { count: 'NameNode', is: 1 } }];
+  ['after a save', 'running', [SAVE, POWER_OFF], false],
+  ['after its write-back', 'running', [SAVE, { wait: '35s' }, POWER_OFF], true],
+  ['with `synced`', 'running', [SAVE, { ...POWER_OFF, synced: true }], true],
+  ['after the format of the built-in stage', 'running', [POWER_OFF], true],
+  ['after a format in the timeline', 'configured', [...FORMAT, POWER_OFF], false],
+])('does a NameNode survive a power failure %s?', async (_, start, steps, starts) => {
+  const run = await play({ cluster: CLUSTER, start, timeline: [...steps, ...RECOVERY] });
 
-  const run = await play({ cluster, timeline });
+  expect(run.passed).toBe(starts);
+  expect(run.report().includes('is corrupt with MD5 checksum')).toBe(!starts);
+});
 
-  expect(run.passed).toBe(true);
-  expect(run.report().includes('the loss of a new fsimage')).toBe(isNoted);
+test('no seed keeps a new image', async () => {
+  const isEmpty = { host: 'm1', run: 'find /tmp /root /var -name "fsimage_*" -size 0 | grep -q .' };
+  const timeline = [SAVE, POWER_OFF, { heal: 'everything' }, { ...isEmpty, within: '1m' }];
+
+  for (let seed = 1; seed <= 12; seed++)
+    (await play({ cluster: CLUSTER, timeline }, { seed })).expectPassed();
 });

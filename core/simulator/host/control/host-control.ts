@@ -92,7 +92,6 @@ export class HostControl {
       case 'disk':
         return this.setDiskFault(control);
       case 'write-back':
-        machine.extraSyncs.clear();
         return machine.disk.writeBackNow();
       case 'clock':
         return machine.changeClock(control.offsetMs ?? undefined, control.ratePpm ?? undefined);

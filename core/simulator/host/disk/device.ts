@@ -9,7 +9,7 @@ import { type EventRef, withReason } from '../../kernel/trace.ts';
 import { encodeUtf8 } from '../../kernel/utf8.ts';
 import { immutableCopy } from '../../kernel/zeros.ts';
 import type { FileTear } from '../records/torn-writes.ts';
-import { type FileStat, type SymbolicLink, SystemError } from '../system.ts';
+import { type FileStat, type SymbolicLink, SystemError, type WriteOptions } from '../system.ts';
 import { DeviceFaults, type DiskFault } from './faults.ts';
 import { File } from './file.ts';
 import { Directory, DirectoryTree, ImageFile, parentOf } from './tree.ts';
@@ -340,11 +340,12 @@ export class DiskDevice {
   write(
     path: string,
     content: Uint8Array | string,
-    executable?: boolean,
+    { executable, isDelayed = false }: WriteOptions = {},
     file = this.tree.create(path),
   ): void {
     this.account(path, -chargedBytes(file));
     file.isSystem = false;
+    file.isDelayed = isDelayed;
     file.write({ kind: 'size', size: 0 }, this.dueUs);
     if (executable !== undefined) file.executable = executable;
     this.append(path, content, false, file);
@@ -451,7 +452,13 @@ export class DiskDevice {
   }
 
   private completeRename(from: string, to: string): void {
+    const isReplacing = this.fileAt(to) !== undefined;
     this.tree.rename(from, to);
+
+    // ext4 flushes the delayed blocks of a file that replaces another.
+    const file = this.fileAt(to);
+    if (isReplacing && file?.isDelayed) file.writeBackBy(this.lane.now);
+
     this.noteStatusChange(to);
     this.deviceOf(from).faults.noteRename(this.lane.now);
   }
@@ -518,7 +525,7 @@ export class DiskDevice {
 
     const loses = (name: string, file: File) => {
       const { count } = file.writtenBack(deviceOf(file).faults.stalledSinceUs ?? this.lane.now);
-      const { hasLost, tear } = file.losePower(draw, count, tears);
+      const { hasLost, tear } = file.losePower(file.isDelayed ? () => 0 : draw, count, tears);
       if (tear && !file.isDisposable) fileTears.push({ file: name, outcome: tear });
       return hasLost;
     };

@@ -16,6 +16,8 @@ export class File extends VolatileFile<PagedContent> {
   isSystem = false;
   /** True for the output of a daemon, and for a file that its writer has passed to `markDisposable`. */
   isDisposable = false;
+  /** True if a power loss keeps none of its writes that are still to be written back. */
+  isDelayed = false;
   modifiedMs = 0;
   /** How many times processes have it open. */
   holders = 0;

@@ -29,7 +29,7 @@ export class HeldFile {
   }
 
   write(content: Uint8Array | string): void {
-    this.disk.write(this.path, content, undefined, this.file);
+    this.disk.write(this.path, content, {}, this.file);
   }
 
   append(content: Uint8Array | string, reserved = false): void {

@@ -15,6 +15,7 @@ import {
   type FileStat,
   type SymbolicLink,
   SystemError,
+  type WriteOptions,
 } from '../system.ts';
 import { noteKernelAccess, noteKernelLookup, statProcessDirectory } from './kernel-files.ts';
 import { callSite, type Process } from './process.ts';
@@ -63,9 +64,9 @@ export class ProcessDisk implements Disk {
     });
   }
 
-  write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): void {
+  write(path: string, content: Uint8Array | string, options?: WriteOptions): void {
     this.call('write', path, () =>
-      this.create(path, () => this.machine.disk.write(path, content, options?.executable)),
+      this.create(path, () => this.machine.disk.write(path, content, options)),
     );
   }
 

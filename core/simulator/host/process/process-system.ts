@@ -275,13 +275,9 @@ export class ProcessSystem implements System {
     this.machine.optionalSyncs.add(sync);
   }
 
-  requestExtraSync(caveat?: Caveat): boolean {
+  requestExtraSync(): boolean {
     this.guard('requestExtraSync');
-    const { options, extraSyncs, disk } = this.machine;
-    if (options.disk.isolated) return false;
-
-    if (caveat) extraSyncs.add({ process: this.process, caveat, dueUs: disk.dueUs });
-    return true;
+    return this.process.launchContext.isGenerated === true && !this.machine.options.disk.isolated;
   }
 
   reportDeletion(store: string, path: string): void {

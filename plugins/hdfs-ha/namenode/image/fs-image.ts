@@ -1,7 +1,6 @@
 /** `FSImage`: loads and saves the namespace, and accepts images from checkpointers. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { msg } from '../../../../core/plugin/internal.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
@@ -37,12 +36,6 @@ interface SaveOptions {
   readonly kind?: ImageKind;
   readonly canceler?: Canceler;
 }
-
-const UNSYNCED_IMAGE = {
-  notModelled: msg`[unsynced-image] the loss of a new fsimage`,
-  what: msg`[image-not-synced] a real NameNode does not sync the image that it saves, so it may not start after this power failure. \`disk: { isolated: true }\` simulates that`,
-  isLenient: true,
-};
 
 export class FSImage {
   isLoaded = false;
@@ -133,29 +126,31 @@ export class FSImage {
     await this.storage.inEveryImageDir(async (dir) => {
       const path = this.storage.checkpointPath(dir, txid);
       this.log.info(PROTOBUF, `Saving image file ${path} using no compression`);
-      this.sys.disk.write(path, image);
-      // Most scenarios begin with a format, and stand for a cluster whose first image has long been written back.
-      const caveat = txid === 0 ? undefined : UNSYNCED_IMAGE;
-      if (this.sys.requestExtraSync?.(caveat) !== false) await this.sys.disk.fsync(path);
-
-      if (canceler?.cancelled !== undefined) {
-        this.sys.disk.remove(path);
-        throw new JavaException(SAVE_CANCELLED_EXCEPTION, canceler.cancelled);
-      }
+      this.sys.disk.write(path, image, { isDelayed: true });
+      // Hadoop syncs no image that it saves. But the built-in stage stands for a cluster that was formatted long ago.
+      if (txid === 0 && this.sys.requestExtraSync?.() !== false) await this.sys.disk.fsync(path);
 
       const text = `Image file ${path} of size ${image.length} bytes saved in 0 seconds .`;
       this.log.info(PROTOBUF, text);
+      await this.writeDigest(this.storage.imagePath(dir, txid, kind), digest);
     });
-    await this.acceptCheckpoint(txid, digest, kind);
+
+    if (canceler?.cancelled !== undefined) {
+      await this.storage.inEveryImageDir(async (dir) =>
+        this.sys.disk.remove(this.storage.checkpointPath(dir, txid)),
+      );
+      throw new JavaException(SAVE_CANCELLED_EXCEPTION, canceler.cancelled);
+    }
+
+    await this.storage.inEveryImageDir((dir) => this.renameCheckpoint(dir, txid, kind));
+    await this.completeCheckpoint(txid, kind);
     traceOf(this.sys).observe('checkpoint', { txid, digest, from: this.sys.host.name });
   }
 
   /** Promotes a checkpoint, already stored in every image directory, to be the newest image. */
   async acceptCheckpoint(txid: number, digest: string, kind?: ImageKind): Promise<void> {
     await this.storage.inEveryImageDir((dir) => this.placeCheckpoint(dir, txid, digest, kind));
-    this.storage.mostRecentCheckpoint = { txid, wallMs: this.sys.clock.wall() };
-    await this.storage.completeNewDirs();
-    if (kind !== 'IMAGE_ROLLBACK') await this.purgeOldStorage();
+    await this.completeCheckpoint(txid, kind);
   }
 
   /** Writes a checkpoint's `.md5` file, and renames the checkpoint to `fsimage_…`. @throws SystemError */
@@ -165,9 +160,8 @@ export class FSImage {
     digest: string,
     kind?: ImageKind,
   ): Promise<void> {
-    const image = this.storage.imagePath(dir, txid, kind);
-    await this.writeDigest(image, digest);
-    await this.sys.disk.rename(this.storage.checkpointPath(dir, txid), image);
+    await this.writeDigest(this.storage.imagePath(dir, txid, kind), digest);
+    await this.renameCheckpoint(dir, txid, kind);
   }
 
   /** At the end of a rolling upgrade, its image becomes an ordinary one. @throws JavaException */
@@ -207,6 +201,17 @@ export class FSImage {
 
     const purgeBelow = oldest + 1 - conf.read(hdfsKeys['dfs.namenode.num.extra.edits.retained']);
     if (purgeBelow > 0) await this.editLog.purgeLogsOlderThan(purgeBelow);
+  }
+
+  private renameCheckpoint(dir: string, txid: number, kind?: ImageKind): Promise<void> {
+    const { storage, sys } = this;
+    return sys.disk.rename(storage.checkpointPath(dir, txid), storage.imagePath(dir, txid, kind));
+  }
+
+  private async completeCheckpoint(txid: number, kind?: ImageKind): Promise<void> {
+    this.storage.mostRecentCheckpoint = { txid, wallMs: this.sys.clock.wall() };
+    await this.storage.completeNewDirs();
+    if (kind !== 'IMAGE_ROLLBACK') await this.purgeOldStorage();
   }
 
   private writeDigest(image: string, digest: string): Promise<void> {

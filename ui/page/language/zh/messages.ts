@@ -163,9 +163,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'older-files-used': '旧文件按原样使用',
   'open-block-space': '正在写入的块所预留的空间',
   'no-room-beside-open-blocks': '真实的 DataNode 已没有空间容纳另一个块',
-  'unsynced-image': '新 fsimage 的丢失',
-  'image-not-synced':
-    '真实的 NameNode 不会同步它保存的镜像，所以这次断电后它可能无法启动。`disk: { isolated: true }` 可以模拟这一点',
   'snapshot-size': '快照的大小',
   'snapshot-files-omitted': '大小和计数不包括快照仍保留的已删除文件',
   'queue-maximum-capacity': '{1} 的最大容量',
