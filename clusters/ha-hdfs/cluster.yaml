@@ -55,3 +55,10 @@ conf:
 without:
   - { warning: conf/deprecated, because: the chapter uses the old names }
   - { warning: hadoop-common/fencing-does-nothing, because: the chapter uses this method }
+# Daemons also restart this quickly, as in the real runs that the scenarios were compared with.
+startup:
+  QuorumPeerMain: 600ms..900ms
+  JournalNode: 700ms..1100ms
+  NameNode: 900ms..1400ms
+  DataNode: 700ms..1200ms
+  DFSZKFailoverController: 600ms..1200ms

@@ -64,3 +64,12 @@ conf:
       /root/hadoop-3.3.6/share/hadoop/mapreduce/*,/root/hadoop-3.3.6/share/hadoop/mapreduce/lib/*
 without:
   - { warning: hadoop-common/fencing-does-nothing, because: the book uses this method }
+# Daemons also restart this quickly, as in the real runs that the scenarios were compared with.
+startup:
+  QuorumPeerMain: 600ms..900ms
+  JournalNode: 700ms..1100ms
+  NameNode: 900ms..1400ms
+  DataNode: 700ms..1200ms
+  DFSZKFailoverController: 600ms..1200ms
+  ResourceManager: 800ms..1400ms
+  NodeManager: 900ms..1500ms

@@ -19,3 +19,10 @@ conf:
     mapreduce.framework.name: yarn
     mapreduce.application.classpath: >-
       /root/hadoop-3.3.6/share/hadoop/mapreduce/*,/root/hadoop-3.3.6/share/hadoop/mapreduce/lib/*
+# Daemons also restart this quickly, as in the real runs that the scenarios were compared with.
+startup:
+  QuorumPeerMain: 600ms..900ms
+  NameNode: 900ms..1400ms
+  DataNode: 700ms..1200ms
+  ResourceManager: 800ms..1400ms
+  NodeManager: 900ms..1500ms

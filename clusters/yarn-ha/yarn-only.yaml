@@ -27,3 +27,8 @@ conf:
       org.apache.hadoop.yarn.server.resourcemanager.recovery.ZKRMStateStore
     # Ten minutes by default.
     yarn.nm.liveness-monitor.expiry-interval-ms: 30000
+# Daemons also restart this quickly, as in the real runs that the scenarios were compared with.
+startup:
+  QuorumPeerMain: 600ms..900ms
+  ResourceManager: 800ms..1400ms
+  NodeManager: 900ms..1500ms

@@ -13,3 +13,6 @@ conf:
     server.1: m1:2888:3888
     server.2: m2:2888:3888
     server.3: m3:2888:3888
+# Daemons also restart this quickly, as in the real runs that the scenarios were compared with.
+startup:
+  QuorumPeerMain: 600ms..900ms
