@@ -57,7 +57,9 @@ export function trapBrokenPipe(sys: System, isTrapped: boolean): void {
 
 /** Whether a process only waits for the child that a real `exec` would have put in its place. */
 export function isReplacedProcess(sys: System, pid: number): boolean {
-  return (sys as ProcessSystem).machine.table.living.get(pid)?.successor?.alive === true;
+  const { living } = (sys as ProcessSystem).machine.table;
+  const successor = living.get(pid)?.successor;
+  return successor !== undefined && living.has(successor.pid);
 }
 
 /** Calls `start`, and records it if the command then fails. A number is the status of a command that could not start. */

@@ -75,10 +75,10 @@ function roleProgram(
   plugins: Registry['plugins'],
   traits: PluginTraits & Pick<Program, 'keepsCallSites'>,
 ): Program {
-  const { jvm = true, startup = ROLE_STARTUP } = definition;
+  const { jvm = true, startup = ROLE_STARTUP, exitDelay } = definition;
   const fresh = freshDefinitionFactory(plugins, 'roles', definition);
   const main: Program['main'] = (sys, args) => fresh().main(sys, args);
-  return { name, kind: 'role', jvm, startup, main, ...traits };
+  return { name, kind: 'role', jvm, startup, exitDelay, main, ...traits };
 }
 
 function commandProgram(

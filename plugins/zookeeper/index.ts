@@ -3,6 +3,7 @@
 import { definePlugin } from '../../core/plugin/index.ts';
 import { withQueries } from '../../core/plugin/internal.ts';
 import { CONTENTS_HOOK, ZOOKEEPER_METHODS } from '../../core/plugin/zookeeper-engine.ts';
+import { JVM_EXIT_DELAY } from '../../core/stdlib/java/index.ts';
 import { advice } from './advice.ts';
 import { ARCHIVE_NAME, archiveTree } from './archive.ts';
 import { ensembleOf } from './ensembles.ts';
@@ -82,6 +83,7 @@ export default definePlugin({
       rankIs: 'epoch',
       jvm: true,
       startup: quorumPeerMain.startup,
+      exitDelay: JVM_EXIT_DELAY,
       hooks: { [CONTENTS_HOOK]: 'records the changes that each transaction makes' },
       runsOn: runsServer,
       decidedBy: 'entries such as `server.1: m1:2888:3888` in `zoo.cfg`',

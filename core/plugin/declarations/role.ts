@@ -68,6 +68,11 @@ export interface RoleDefinition {
   readonly jvm?: boolean;
   /** Startup time in milliseconds, chosen by the seed. A cluster can override it. */
   readonly startup?: Program['startup'];
+  /**
+   * How long the process outlasts its code after SIGTERM, SIGINT or SIGHUP, as a JVM does. It keeps its pid, ports and
+   * locks meanwhile, and answers nothing. Default: it exits at once.
+   */
+  readonly exitDelay?: Program['startup'];
   /** The command that `start: running` uses to start the daemon. Default: its program, in the background. */
   readonly startedWith?: string;
   /** The existing user who runs `startedWith` in a cluster with `service-accounts: true`. Default: root. */

@@ -79,6 +79,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       startedWith: 'text',
       account: 'text',
       startup: 'map',
+      exitDelay: 'map',
       runsOn: 'function',
       impliedOn: 'function',
       decidedBy: 'text',

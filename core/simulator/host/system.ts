@@ -822,6 +822,8 @@ export interface Program {
   readonly javaVariables?: readonly string[];
   /** The startup time before `main` runs. Each process picks a random value from this range. */
   readonly startup: { readonly minMs: number; readonly maxMs: number };
+  /** How long the process outlasts its code after SIGTERM, SIGINT or SIGHUP. */
+  readonly exitDelay?: Program['startup'] | undefined;
   /** True if it may start processes as any user, like `sudo`. */
   readonly setuid?: boolean;
   /** The plugin that defines the program. Its name prefixes the program's events. */

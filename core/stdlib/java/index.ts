@@ -7,6 +7,7 @@ export * from './booleans.ts';
 export * from './command-line.ts';
 export * from './dates.ts';
 export * from './exception.ts';
+export * from './exit.ts';
 export * from './flags.ts';
 export * from './hash-order.ts';
 export * from './heap.ts';

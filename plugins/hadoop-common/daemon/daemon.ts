@@ -24,6 +24,8 @@ import { DaemonProcess } from './daemon-process.ts';
 
 /** Default startup time of a daemon's JVM. */
 const STARTUP = { minMs: 800, maxMs: 1_400 };
+/** The JVM's own delay, plus shutdown hooks that take no simulated time. */
+const EXIT_DELAY = { minMs: 430, maxMs: 620 };
 
 /** Apache Bigtop's packages, where their names differ from their scripts'. */
 const PACKAGES: Readonly<Record<string, string>> = {
@@ -94,6 +96,7 @@ export function daemon(spec: DaemonSpec): DaemonRole {
 
   return {
     startup: STARTUP,
+    exitDelay: EXIT_DELAY,
     startedWith: `${script} --daemon start ${subcommand}`,
     ...role,
     aliases: [subcommand],

@@ -1,6 +1,7 @@
 /** The role `HRegionServer`, and its command line. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { JVM_EXIT_DELAY } from '../../../core/stdlib/java/index.ts';
 import { daemon, isListedIn, plannedPort } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_FILES } from '../conf/places.ts';
@@ -27,6 +28,8 @@ export const regionServer = daemon({
     keys: /^(zookeeper|hfile|hbase\.(regionserver|hregion|hstore|server))\.(?!optionalcacheflush)/,
   },
   logsPauses: true,
+  // Its shutdown hook is simulated, and takes the rest of the time.
+  exitDelay: JVM_EXIT_DELAY,
   summary: 'Serves table regions, and keeps their logs and store files in HDFS',
   states: ['starting', 'online', 'stopping'],
   next: { starting: ['online', 'stopping'], online: ['stopping'] },

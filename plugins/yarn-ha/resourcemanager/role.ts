@@ -1,7 +1,12 @@
 /** The role `ResourceManager`, and the checks of its configuration at the start. */
 
 import { recordRefusal } from '../../../core/plugin/internal.ts';
-import { hadoopIllegalArgument, illegalArgument, JAVA } from '../../../core/stdlib/java/index.ts';
+import {
+  hadoopIllegalArgument,
+  illegalArgument,
+  JAVA,
+  JVM_EXIT_DELAY,
+} from '../../../core/stdlib/java/index.ts';
 import {
   bugHookName,
   type Configuration,
@@ -40,6 +45,8 @@ export const resourceManager = daemon({
   sites: RESOURCEMANAGER_FILES,
   numbers: { keys: /^(yarn\.(resourcemanager\.(?!connect)|scheduler|[an]m\.)|hadoop\.zk)/ },
   logsPauses: true,
+  // Its shutdown hook is simulated, and takes the rest of the time.
+  exitDelay: JVM_EXIT_DELAY,
   summary: 'allocates cluster resources to applications; one ResourceManager is active',
   states: ['initializing', 'standby', 'active'],
   next: { initializing: ['standby'], standby: ['active'], active: ['standby'] },

@@ -297,7 +297,10 @@ export class NetworkStack implements LocalNetwork {
     });
 
     socket.state = 'open';
-    assert(listening.owner.alive, 'a listener ends with its process');
+    assert(
+      listening.owner.alive || listening.owner.wasAskedToExit,
+      'a listener ends with its process',
+    );
     assert(!this.acceptors.has(socket.id), 'a connection is accepted once');
     this.acceptors.set(socket.id, socket);
     listening.owner.sockets.add(socket);

@@ -117,23 +117,40 @@ export class ProcessTable implements HostProcesses {
 
   /** @param cause the signal that killed the process, or `POWER` for a power loss */
   end(process: Process, status: ExitStatus, cause: string = status.signal ?? ''): void {
+    const isForced = cause === 'KILL' || cause === 'POWER';
+    if (isForced) return this.release(process, status, cause);
     if (!process.alive) return;
 
-    const { lane, net } = this.machine;
+    const { lane } = this.machine;
     const isOwnExit = cause === '' && lane.current === process;
     if (isOwnExit && process.stopped) return process.held.add(() => this.end(process, status));
 
+    const { exitDelay } = process.program;
+    if (!exitDelay || !process.wasAskedToExit) return this.release(process, status, cause);
+
+    this.halt(process);
+    lane.at(lane.now + this.drawMicros(exitDelay), () => this.release(process, status, cause));
+  }
+
+  /** Ends the code of a process. Until `release`, it keeps its pid, ports and locks, and answers nothing. */
+  private halt(process: Process): void {
     process.alive = false;
+    for (const timer of process.timers.all) {
+      process.timers.remove(timer);
+      this.machine.lane.cancel(timer.event);
+    }
+    process.deferred.length = 0;
+  }
+
+  private release(process: Process, status: ExitStatus, cause: string): void {
+    if (!this.exists(process)) return;
+
+    const { lane, net } = this.machine;
+    this.halt(process);
     const data = { program: process.program.name, code: status.code, signal: cause };
     lane.emit(EVENT_KIND.exited, data, process.pid, this.machine.audit.takeDeletion(process));
     for (const { fileInspector } of this.living.values()) fileInspector?.onCommandExit();
 
-    for (const timer of process.timers.all) {
-      process.timers.remove(timer);
-      lane.cancel(timer.event);
-    }
-
-    process.deferred.length = 0;
     this.machine.callLog.processEnded(process);
     if (cause !== 'POWER') net.release(process);
     for (const file of process.files) file.release();
@@ -164,8 +181,8 @@ export class ProcessTable implements HostProcesses {
   }
 
   signal(process: Process, signal: Signal, sender?: Process): void {
-    if (!process.alive) return;
-    if (process.successor?.alive) {
+    if (!this.exists(process)) return;
+    if (process.successor && this.exists(process.successor)) {
       this.signal(process.successor, signal, sender);
       // SIGKILL ends both, so that the parent's own parent sees a death by signal.
       if (signal !== 'KILL') return;
@@ -174,9 +191,15 @@ export class ProcessTable implements HostProcesses {
     this.deliver(process, signal);
   }
 
+  /** Unlike `alive`, this stays true during the program's `exitDelay`. */
+  private exists(process: Process): boolean {
+    return this.living.get(process.pid) === process;
+  }
+
   private deliver(process: Process, signal: Signal): void {
     const code = 128 + SIGNAL_NUMBER[signal];
     if (signal === 'KILL') return this.end(process, { code, signal });
+    if (!process.alive) return;
     if (process.forwardSignal) return process.forwardSignal(signal);
     if (signal === 'STOP') return this.stop(process);
     if (signal === 'CONT') return this.continue(process);
@@ -184,6 +207,8 @@ export class ProcessTable implements HostProcesses {
     // A JVM installs no handler for a signal that is ignored at its start.
     const keepsDisposition = !handler || process.java !== undefined;
     if (keepsDisposition && process.launchContext.ignoredSignals.includes(signal)) return;
+
+    process.wasAskedToExit = process.running;
     if (handler && process.running) this.machine.enter(process, handler);
     else if (process.stopped) process.pendingSignals.push(signal);
     else this.end(process, { code, signal });
@@ -245,10 +270,14 @@ export class ProcessTable implements HostProcesses {
   }
 
   private startupOf(program: Program): number {
-    const { minMs, maxMs } =
+    return this.drawMicros(
       this.startTimes.get(program.name) ??
-      this.machine.options.startup[program.name] ??
-      program.startup;
+        this.machine.options.startup[program.name] ??
+        program.startup,
+    );
+  }
+
+  private drawMicros({ minMs, maxMs }: Program['startup']): number {
     const min = millisToMicros(minMs);
     return maxMs > minMs ? this.startups.int(min, millisToMicros(maxMs)) : min;
   }

@@ -70,7 +70,10 @@ export class Process {
   readonly title: string;
   /** Set for the shell of a terminal. */
   workingDirectory: (() => string) | undefined;
+  /** False once its code has ended. The process itself may outlast that by its program's `exitDelay`. */
   alive = true;
+  /** True once SIGTERM, SIGINT or SIGHUP has reached its `main`. */
+  wasAskedToExit = false;
   stopped = false;
   stoppedMs = 0;
   /** The child that stands for this process after an `exec`, and gets its signals. */
