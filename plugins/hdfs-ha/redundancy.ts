@@ -30,7 +30,7 @@ export const redundancy: RedundancyDefinition = {
         journalProblem(nameNode, view, world) ??
         tailingProblem(nameNode, view, world) ??
         blockProblem(nameNode, view, world) ??
-        singleCopyProblem(nameNode, view, world, except);
+        singleCopyProblem(view, except);
       if (missing)
         return withEvidence(redundantUnless(missing), () => lostJournals(nameNode, world));
     }
@@ -118,15 +118,10 @@ function blockProblem(
   return msg`[hdfs-lacks-replicas] the NameNode on ${host} has missing or under-replicated blocks; see \`hdfs fsck /\`. If a DataNode logs ReplicaAlreadyExistsException, run \`hdfs dfsadmin -triggerBlockReport\` for it`;
 }
 
-/** Like a single NameNode, a single DataNode is not meant to be redundant. */
 function singleCopyProblem(
-  nameNode: ProcessView,
   { singleCopies = [] }: RedundancyView,
-  world: CheckWorld,
   except: readonly string[],
 ): Text | undefined {
-  if (singleCopies.length === 0 || dataNodesOf(nameNode, world).length < 2) return undefined;
-
   const isExcepted = (path: string) =>
     except.some((top) => `${path}/`.startsWith(top.replace(/\/*$/, '/')));
   const paths = singleCopies.filter((path) => !isExcepted(path));

@@ -265,6 +265,14 @@ test.each([
   expect(played.expectFailed().actual).toContain(`only one replica of ${path}.`);
 });
 
+test('a file on the only DataNode has one copy', async () => {
+  const run = await play({
+    cluster: { hosts: { m1: { roles: ['NameNode', 'DataNode'] } } },
+    timeline: [gate, { host: 'm1', run: PUT_SINGLE }, { expect: redundant }],
+  });
+  expect(run.expectFailed().actual).toContain('only one replica of /job/out.');
+});
+
 test('a file with one copy counts until it is excepted, replicated or deleted', async () => {
   const run = await playAfter(
     PUT_SINGLE,
