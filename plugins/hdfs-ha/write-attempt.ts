@@ -11,7 +11,7 @@ import { CAN_WRITE, cannotWrite, mayNotWrite, readProfile } from '../zookeeper/a
 import { HDFS_SITE } from './keys/index.ts';
 import { nameNodeAddress, nameNodeIds, orUnsuffixed } from './nameservices.ts';
 import { plannedNameservices, superuserOf } from './placement.ts';
-import { connectHdfs } from './public/index.ts';
+import { connectHdfs, type Hdfs, type HdfsStatus } from './public/index.ts';
 import { neededLogin } from './workloads/workload-login.ts';
 
 const OVER_QUOTA = 'QuotaExceededException';
@@ -31,17 +31,33 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
   const { user, nameservices } = given as Target;
   const path = `/serving-${sys.host.name}`;
   return asHadoopClient(sys, async () => {
-    sys.env.set('HADOOP_USER_NAME', user);
+    const loginUser = sys.env.get('HADOOP_USER_NAME') ?? sys.user;
     for (const uri of fileSystems(Configuration.load(sys, HDFS_SITE), nameservices)) {
-      const error = await exceptionOf(() =>
-        connectHdfs(sys, { 'fs.defaultFS': uri }).write(path, 'x', { overwrite: true }),
-      );
+      const hdfs = connectAs(sys, user, uri);
+      const error = await exceptionOf(() => hdfs.write(path, 'x', { overwrite: true }));
       // The only quota above this file is that of the root, which every file counts against.
       if (error?.javaClass.endsWith(OVER_QUOTA)) return cannotWrite(error.text);
       if (error) throw error;
+      if (loginUser === user || !isClosed(await hdfs.status('/'), user)) continue;
+
+      // Permissions may be off, or the user may be in the supergroup.
+      const refusal = await exceptionOf(() => connectAs(sys, loginUser, uri).status(path));
+      if (refusal) return cannotWrite(refusal.text);
     }
     return CAN_WRITE;
   });
+}
+
+function connectAs(sys: System, user: string, uri: string): Hdfs {
+  sys.env.set('HADOOP_USER_NAME', user);
+  return connectHdfs(sys, { 'fs.defaultFS': uri });
+}
+
+/** Whether only the superuser may enter a directory. The group's bits also limit the entries of an ACL. */
+function isClosed(directory: HdfsStatus | undefined, superuser: string): boolean {
+  if (!directory) return false;
+  const enteringBits = directory.owner === superuser ? 0o011 : 0o111;
+  return (directory.permission & enteringBits) === 0;
 }
 
 /** Runs a write with the environment and the Kerberos ticket of a login, and judges its exception. */

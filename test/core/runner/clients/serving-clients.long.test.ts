@@ -137,6 +137,21 @@ test.each([
   expect((await playAfter(run, serving)).expectFailed().actual).toContain(why);
 });
 
+test.each([
+  ['000', 'is not', { 'service-accounts': true }],
+  ['711', 'is', { 'service-accounts': true }],
+  // Daemons and clients both run as root, which makes every client the superuser.
+  ['000', 'is', {}],
+])('with the mode %s on its root, HDFS %s serving in a cluster with %j', async (mode, is, more) => {
+  const hosts = { m1: { roles: ['NameNode', 'DataNode'] }, c1: {} };
+  const superuser = 'service-accounts' in more ? 'hdfs' : 'root';
+  const timeline = [
+    { host: 'm1', run: `HADOOP_USER_NAME=${superuser} hdfs dfs -chmod ${mode} /` },
+    { expect: is === 'is' ? serving : { not: serving } },
+  ];
+  (await play({ cluster: { hosts, ...more }, timeline }, { strict: true })).expectPassed();
+});
+
 test('a quota on one directory leaves the cluster serving', async () => {
   (await playAfter('hdfs dfs -mkdir /a; hdfs dfsadmin -setQuota 1 /a', serving)).expectPassed();
 });
