@@ -14,22 +14,24 @@ import {
   shell,
 } from '../../core/scenario/options/case.ts';
 import { type Needs, type SubjectName, setUp } from '../../core/scenario/options/subjects.ts';
+import { lacksDisks } from '../../features/real/disk/support.ts';
 import { play } from '../../support/play.ts';
 
 interface Pair {
   readonly claim: string;
   readonly steps: readonly Plain[];
   readonly needs?: Needs;
-  /** A real process would need an isolated disk, which the tests of those disks cover. */
-  readonly isSimulatedOnly?: boolean;
 }
 
 const NETWORK = { network: true };
+const ZOOKEEPER = { zookeeper: true };
+const OWN_DISK = { disk: true };
 const STOP = { ...KILL, fault: 'stop' };
 const RESTART = { ...KILL, fault: 'restart' };
 const REBOOT = { fault: 'reboot', host: 's1' };
 const POWER_OFF = { fault: 'power-off', host: 's1', synced: true };
 const PARTITION = { fault: 'partition', between: ['s1', 'rest'] };
+const DISK = { fault: 'disk', host: 's1' };
 const ON_S1 = { host: 's1' };
 
 const GONE = { expect: [memberIs('gone'), { count: 'Member', is: 1 }] };
@@ -37,6 +39,7 @@ const RUNNING = { expect: [memberIs('running'), { count: 'Member', is: 2 }] };
 const UP_AGAIN = { expect: { role: 'Member', host: 's1', is: 'up' }, ...SOON };
 const ANSWERS = client('get s1:8080');
 const NO_ANSWER = client('get s1:8080', { exit: 1 });
+const save = (more: Plain = {}) => client('save a', { ...ON_S1, ...more });
 
 const PAIRS: readonly Pair[] = [
   ...[KILL, STOP].flatMap((fault) => [
@@ -103,29 +106,43 @@ const PAIRS: readonly Pair[] = [
   })),
   ...['full', 'failing'].map((is) => ({
     claim: `a disk that is \`${is}\` refuses a write, and takes it after \`heal\``,
-    steps: [
-      { fault: 'disk', host: 's1', is },
-      client('save /tmp/a', { ...ON_S1, exit: 'nonzero' }),
-      { heal: 'all' },
-      client('save /tmp/a', ON_S1),
-    ],
-    isSimulatedOnly: true,
+    steps: [{ ...DISK, is }, save({ exit: 'nonzero' }), { heal: 'all' }, save()],
+    needs: OWN_DISK,
   })),
   {
     claim: 'a disk that is `hung` holds a write until the fault ends',
+    steps: [{ ...DISK, is: 'hung', for: '10s' }, save({ expect: { took: 'at least 5s' } })],
+    needs: OWN_DISK,
+  },
+  {
+    claim: 'a disk that is `slow` delays a write',
+    steps: [{ ...DISK, is: 'slow', factor: 1_000 }, save({ expect: { took: 'at least 2s' } })],
+    needs: OWN_DISK,
+  },
+  ...['fail-call', 'lose-answer'].map((fault) => ({
+    claim: `\`${fault}\` hits the next call, and only that one`,
     steps: [
-      { fault: 'disk', host: 's1', is: 'hung', for: '10s' },
-      client('save /tmp/a', { ...ON_S1, expect: { took: 'at least 9s' } }),
+      { fault, host: 'c1', method: 'create' },
+      client('zk create /a', { exit: 1 }),
+      { expect: { znode: '/a', exists: fault === 'lose-answer' } },
+      client('zk create /b'),
     ],
-    isSimulatedOnly: true,
+    needs: ZOOKEEPER,
+  })),
+  {
+    claim: '`hold-call` delays the next call until the fault ends',
+    steps: [
+      { fault: 'hold-call', host: 'c1', method: 'create', for: '2s' },
+      client('zk create /a', { expect: { took: 'at least 2s' } }),
+      { expect: { znode: '/a', exists: true } },
+    ],
+    needs: ZOOKEEPER,
   },
 ];
 
 export function testPairsOn(subject: SubjectName): void {
-  for (const { claim, steps, needs = {}, isSimulatedOnly } of PAIRS) {
-    if (isSimulatedOnly && subject === 'real process') continue;
-
-    test(claim, async () => {
+  for (const { claim, steps, needs = {} } of PAIRS) {
+    test.skipIf(subject === 'real process' && needs.disk && lacksDisks)(claim, async () => {
       const { cluster, options } = setUp(subject, needs);
       (await play({ cluster, timeline: steps }, options)).expectPassed();
     });

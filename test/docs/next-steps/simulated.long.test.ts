@@ -100,6 +100,27 @@ test.each<[claim: string, cluster: string, steps: string[]]>([
   ],
 ])('%s', (_, cluster, steps) => expectToPass(cluster, steps));
 
+test('a client can write as soon as `measure` counts a write since the fault', async () => {
+  const run = await play(
+    {
+      cluster: 'quorate/zookeeper',
+      workloads: { users: { workload: 'zookeeper/counters', host: 'c1' } },
+      timeline: [
+        { expect: { measure: 'users.acknowledged-writes', is: 'at least 1' }, within: '30s' },
+        { fault: 'kill', process: 'leader QuorumPeerMain', as: 'f' },
+        {
+          expect: { measure: 'users.acknowledged-writes', since: 'f', is: 'at least 1' },
+          within: '30s',
+        },
+        { expect: { count: 'leader QuorumPeerMain', is: 1 } },
+        { host: 'c1', run: 'zkCli.sh -server m1,m2,m3 create /a x' },
+      ],
+    },
+    { strict: true },
+  );
+  run.expectPassed();
+});
+
 async function expectToPass(cluster: string, steps: readonly string[]): Promise<void> {
   const scenario = `cluster: ${tunedName(`quorate/${cluster}`)}\ntimeline: [${steps.join(', ')}]`;
   (await play(scenario, { strict: true })).expectPassed();

@@ -12,6 +12,8 @@ export interface Needs {
   readonly zookeeper?: boolean;
   /** Real traffic between the hosts. */
   readonly network?: boolean;
+  /** A real process works in its data directory, on an isolated disk. */
+  readonly disk?: boolean;
   readonly plugin?: string;
 }
 
@@ -102,7 +104,7 @@ const plugin = definePlugin({
 });
 
 /** Returns the cluster and the options of `play`. The members are on s1 and s2, and c1 has none. */
-export function setUp(subject: SubjectName, { zookeeper, network, plugin: other }: Needs) {
+export function setUp(subject: SubjectName, { zookeeper, network, disk, plugin: other }: Needs) {
   const hosts = {
     's[1:2]': { roles: 'Member' },
     c1: {},
@@ -116,7 +118,7 @@ export function setUp(subject: SubjectName, { zookeeper, network, plugin: other 
   const idle = 'echo "up args=$* X=${X-undefined}"; sleep 600 #';
   const program = isReal
     ? {
-        command: `'${process.execPath}' '${SCRIPT}'`,
+        command: `${disk ? 'cd ${{ data }} && ' : ''}'${process.execPath}' '${SCRIPT}'`,
         env: { HOST: '${{ host }}', ZK: '${{ zookeeper }}' },
       }
     : { script: SCRIPT, env: { ZK: 'z1:2181' } };
@@ -129,7 +131,7 @@ export function setUp(subject: SubjectName, { zookeeper, network, plugin: other 
     plugins: ['node', ...others],
     hosts,
     programs: { Member, Client: program },
-    ...(isReal && { network: { isolated: Boolean(network) }, disk: { isolated: false } }),
+    ...(isReal && { network: { isolated: Boolean(network) }, disk: { isolated: Boolean(disk) } }),
   };
   return { cluster, options: { allowCommands: isReal } };
 }
