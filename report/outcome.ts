@@ -216,8 +216,7 @@ function invocationNotes({ real, cut, steps }: ScenarioReport): string[] {
 
   if (real) {
     const slack = `time limits are extended by ${humanDuration(real.slackMs)}`;
-    const keptData = real.powerCuts ? '' : 'a power-off loses no unsynced data; ';
-    notes.push(`real runs do not check invariants or trace causes; ${keptData}${slack}`);
+    notes.push(`real runs do not check invariants or trace causes; ${slack}`);
   }
 
   if (cut) {

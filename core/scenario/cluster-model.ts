@@ -71,6 +71,8 @@ export interface ClusterModel extends ClusterPlan {
     readonly isolated?: true;
     /** Set if `isolated` is only the default. A run then has those disks only if one of its faults needs them. */
     readonly isOnDemand?: true;
+    /** Set by `isolated: false` in a cluster without real programs. A real run then has no such disks, even if a fault needs them. */
+    readonly isIsolationDeclined?: true;
     /** For isolated disks. Undefined if the cluster does not set it. */
     readonly fileSystem?: FileSystemRules;
     /** Set if the real service makes its data durable with `sync` or `syncfs`, which an isolated disk cannot see. */

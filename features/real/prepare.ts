@@ -15,6 +15,7 @@ import {
   observablePart,
   writtenText,
 } from './compare/left-out.ts';
+import { withNeededDisks } from './disk/demand.ts';
 import { requireDiskSupport } from './disk/requirements.ts';
 import { type Installation, install } from './machine/install.ts';
 import { loadRealPluginsFor } from './plugins.ts';
@@ -40,7 +41,7 @@ export interface PrepareOptions {
 export async function findUnsupported(scenario: ScenarioModel): Promise<UnsupportedFeature[]> {
   const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
   const plugins = await loadRealPluginsFor(registry, scenario.cluster.software);
-  return findUnsupportedFeatures(scenario, registry, plugins);
+  return findUnsupportedFeatures(withNeededDisks(scenario), registry, plugins);
 }
 
 export interface PlayablePart extends ObservablePart {
@@ -58,7 +59,7 @@ export async function findPlayablePart(
   const checker = new SupportChecker(registry, plugins);
   const mask = new SecretMask(earlier.length > 0 && whole);
   const part = observablePart(
-    whole,
+    withNeededDisks(whole),
     (check) =>
       earlier.find((saved) => mask.inData(saved.check) === mask.inData(writtenText(check)))
         ?.needs ?? unique(leaves([check]).flatMap((leaf) => checker.ofComparedCheck(leaf))),
@@ -72,7 +73,8 @@ export async function prepareRealRuns(
   options: PrepareOptions,
 ): Promise<RealOptions> {
   const { slackMs = DEFAULT_SLACK_MS, keepLogs } = options;
-  if (scenarios.some(({ cluster }) => cluster.disk.isolated)) requireDiskSupport();
+  if (scenarios.map(withNeededDisks).some(({ cluster }) => cluster.disk.isolated))
+    requireDiskSupport();
   if (keepLogs !== undefined)
     withWriteErrors(keepLogs, () => mkdirSync(keepLogs, { recursive: true }));
   const installations: Record<string, Installation> = {};

@@ -9,29 +9,34 @@
  */
 
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
+import type { Note } from '../../core/result/note.ts';
 import { readNotes, withNotes } from '../../core/result/stored-notes.ts';
+import { notesOn } from '../../core/rules/judge.ts';
 import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
 import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { RUN_EXPLAINER } from '../../report/run-explainer.ts';
 import type { RunReport } from '../run/run.ts';
+import { losslessPowerCuts, withNeededDisks } from './disk/demand.ts';
 import { equipmentFor } from './hosts/equipment.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
 import { createLogDirectory } from './machine/kept-logs.ts';
 import { loadRealPluginsFor } from './plugins.ts';
 import { realMode } from './real-mode.ts';
+import { REAL_RULES } from './rules/index.ts';
 import { installationKey, type RealOptions } from './runner.ts';
 import { withSlack } from './slack.ts';
 import { notesOnUnreportedPrograms } from './unreported-programs.ts';
 
 /** @throws QuorateError real/no-isolation, real/host-lost, real/disk-lost, command-line/unwritable */
 export default async function runReal(
-  scenario: ScenarioModel,
+  written: ScenarioModel,
   options: RunOptions,
   { installations, slackMs, keepLogs }: RealOptions,
 ): Promise<RunReport> {
+  const scenario = withNeededDisks(written);
   const { mounts, versions } = installations[installationKey(scenario)]!;
   const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
   const plugins = await loadRealPluginsFor(registry, scenario.cluster.software);
@@ -72,6 +77,7 @@ export default async function runReal(
   const notes = [
     ...(disks?.mounts.notesOnUnsupportedCalls(scenario) ?? []),
     ...notesOnUnreportedPrograms(scenario, registry, plugins),
+    ...notesOnLosslessPowerCuts(scenario),
   ];
   const noted = notes.length > 0 ? withNotes(result, [...readNotes(result), ...notes]) : result;
 
@@ -84,4 +90,13 @@ export default async function runReal(
     ...(logs !== undefined && { logs }),
   };
   return { trace: [], ...collected, result: { ...noted, real } };
+}
+
+function notesOnLosslessPowerCuts(scenario: ScenarioModel): Note[] {
+  return losslessPowerCuts(scenario).flatMap((step) =>
+    notesOn({ kind: 'power-cut-without-disk' }, step, {
+      waivers: scenario.waivers,
+      rules: REAL_RULES,
+    }),
+  );
 }

@@ -11,6 +11,7 @@ import {
   findSavedOutcome,
   type SavedOutcome,
   savedOutcomePath,
+  withDisksAsSaved,
 } from '../../features/real/compare/saved.ts';
 import { findPlayablePart } from '../../features/real/prepare.ts';
 import { play } from '../support/ways.ts';
@@ -28,7 +29,10 @@ export async function holdToSaved(
     const cure = `Run \`quorate compare ${scenario.file} --save\``;
     expect.fail(`${savedOutcomePath(scenario)} is of other steps or settings. ${cure}.`);
   }
-  const part = saved.leftOut && (await findPlayablePart(scenario, saved.leftOut)).scenario;
+  const isAsWritten = !saved.leftOut && !saved.hasIsolatedDisks;
+  const part = isAsWritten
+    ? undefined
+    : (await findPlayablePart(withDisksAsSaved(scenario, saved), saved.leftOut)).scenario;
   const compared = part ? (await play(part, part.seed)).result : result;
   expectKnown(name, await differencesFrom(saved, part ?? scenario, compared));
 }

@@ -44,6 +44,7 @@ import {
   uptimesAfter,
   withFixedUptime,
 } from '../../../features/real/compare/uptimes.ts';
+import { losslessPowerCuts } from '../../../features/real/disk/demand.ts';
 import { measureLoad } from '../../../features/real/machine/load.ts';
 import type { PlayablePart } from '../../../features/real/prepare.ts';
 import { type RealOptions, realRunner } from '../../../features/real/runner.ts';
@@ -69,6 +70,8 @@ export interface ScenarioComparison {
   readonly violatedInvariant?: string | undefined;
   /** Set if the outcome was saved on an earlier version of a built-in cluster. The verdict applies only to that one. */
   readonly formerCluster?: FormerCluster | undefined;
+  /** True if the real hosts had no isolated disks, so that their power failures lost nothing. */
+  readonly hasLosslessPowerCuts?: boolean;
   /** True if the simulation or the real run crashed or hit a limit. */
   readonly isBroken?: boolean;
   /** The simulation passes only when given the extra time that real runs are allowed. */
@@ -143,7 +146,7 @@ export async function compareScenario(
   plan: ComparisonPlan,
   context: CompareContext,
 ): Promise<ScenarioComparison> {
-  const { scenario, part, uptimeMs, first, saved } = plan;
+  const { scenario, part, played, uptimeMs, first, saved } = plan;
   if (saved) return compareWith(saved, plan, context);
 
   const { result: realResult, load } = await measureLoad(() => runOnRealHosts(plan, context));
@@ -157,6 +160,7 @@ export async function compareScenario(
     versions,
     slackMs,
     hasExactCounts: true,
+    ...(played.cluster.disk.isolated && { hasIsolatedDisks: true }),
     ...(uptimeMs > 0 && { uptimeMs }),
     simulationMs: Math.round(first.wallTimeMs),
     ...load,
@@ -224,6 +228,7 @@ async function compareWith(
     ...(unconfirmed.length > 0 && { unconfirmed }),
     ...(weakened.length > 0 && { weakenedCounts: weakened }),
     formerCluster,
+    ...(losslessPowerCuts(played).length > 0 && { hasLosslessPowerCuts: true }),
     differsIn: aspectsOf(finalComparison.differences),
     ...finalComparison,
     real,

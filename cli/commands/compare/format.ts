@@ -90,6 +90,8 @@ function explainVerdict(
     simulated.failure?.isInvariant &&
       'the simulation violated an invariant, which real runs do not check; `quorate run` explains it',
     resultSeeds && describeResultSeeds(resultSeeds),
+    comparison.hasLosslessPowerCuts &&
+      'the real hosts had no isolated disks, so their power failures lost no unsynced data',
     describeUptimes(comparison),
     ...describeDelays(comparison),
     ...leftOutChecks,

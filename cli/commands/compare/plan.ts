@@ -7,7 +7,11 @@ import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
 import { estimateRealMs } from '../../../features/real/compare/estimate.ts';
-import { findSavedOutcome, savedOutcomePath } from '../../../features/real/compare/saved.ts';
+import {
+  findSavedOutcome,
+  savedOutcomePath,
+  withDisksAsSaved,
+} from '../../../features/real/compare/saved.ts';
 import { withFixedUptime } from '../../../features/real/compare/uptimes.ts';
 import { findLackingCommands } from '../../../features/real/lacking-commands.ts';
 import { findPlayablePart } from '../../../features/real/prepare.ts';
@@ -36,11 +40,12 @@ export async function planComparison(
   const { name, file, skip, seed } = scenario;
   if (skip !== undefined) return inconclusive(scenario, `it is skipped: ${skip}`);
 
-  const playable = await findPlayablePart(scenario);
+  const saved = against === 'saved' ? findSavedOutcome(scenario) : undefined;
+  const equipped = typeof saved === 'object' ? withDisksAsSaved(scenario, saved) : scenario;
+  const playable = await findPlayablePart(equipped);
   if (playable.refusals.length > 0)
     return unsupported(scenario, playable.refusals.map(describeRefusal));
 
-  const saved = against === 'saved' ? findSavedOutcome(scenario) : undefined;
   if (saved === 'none')
     return { ...inconclusive(scenario, 'it has no saved outcome'), ...leftOutOf(playable) };
   if (saved === 'out of date') {
@@ -48,7 +53,7 @@ export async function planComparison(
     return { name, file, verdict: 'differs', why };
   }
 
-  const part = saved?.leftOut ? await findPlayablePart(scenario, saved.leftOut) : playable;
+  const part = saved?.leftOut ? await findPlayablePart(equipped, saved.leftOut) : playable;
   const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
   // The simulation may try other seeds, which must keep the real run's durations.
   const fixed = withFixedUptime(withDrawnDurations(part.scenario, seed), uptimeMs);

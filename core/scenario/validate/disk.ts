@@ -22,6 +22,7 @@ export function diskModelOf(
     ...(disk['write-back'] !== undefined && { writeBack: disk['write-back'] }),
     ...(disk.isolated && { isolated: true }),
     ...(hasRealProgram && defaultIsolation(cluster)),
+    ...(!hasRealProgram && declinesIsolation(disk, cluster) && { isIsolationDeclined: true }),
     ...(disk['file-system'] && { fileSystem: disk['file-system'] }),
     ...(disk['relies-on-syncfs'] && { reliesOnSyncfs: true }),
   };
@@ -34,6 +35,10 @@ function defaultIsolation(cluster: MapNode): Pick<ClusterModel['disk'], 'isolate
 
   const hasLastingOption = keys.some((key) => LASTING_OPTIONS.includes(key));
   return hasLastingOption ? { isolated: true } : { isolated: true, isOnDemand: true };
+}
+
+function declinesIsolation(disk: Values<typeof DISK_OPTIONS>, cluster: MapNode): boolean {
+  return !disk.isolated && diskEntries(cluster).some(({ key }) => key === 'isolated');
 }
 
 /** Call for a cluster without the isolated disks of a real service, which would pass under other rules than its file asks for. */

@@ -49,7 +49,7 @@ export const DISK_OPTIONS = {
   }),
   isolated: t.bool({
     about:
-      'gives the real processes of each host their own disk, which loses unsynced data at a power failure. By default, programs with a `command` get one when a fault needs it',
+      'gives the real processes of each host their own disk, which loses unsynced data at a power failure. By default, they get one when a fault needs it',
     optional: true,
   }),
   'file-system': t.oneOf(['ext4', 'posix'], {

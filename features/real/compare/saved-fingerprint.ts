@@ -43,6 +43,8 @@ const EXCEPTIONS = {
     'distribution',
     'acceptedReleases',
   ],
+  /** The outcome itself says which disks its hosts had. */
+  disk: ['isIsolationDeclined'],
   /** The wording of steps and checks. */
   labels: [
     'title',
@@ -71,7 +73,11 @@ export function countedInputs(scenario: ScenarioModel) {
   const { cluster, setup, eventually, without } = inputs;
   return {
     ...omit(inputs, EXCEPTIONS.scenario),
-    cluster: { ...omit(cluster, EXCEPTIONS.cluster), hosts: cluster.hosts.map(hostInputs) },
+    cluster: {
+      ...omit(cluster, EXCEPTIONS.cluster),
+      disk: omit(cluster.disk, EXCEPTIONS.disk),
+      hosts: cluster.hosts.map(hostInputs),
+    },
     // A new release may start the cluster with other steps.
     setup: setup.filter(({ at }) => !isPluginSpan(at)),
     eventually: eventually.map(({ steps }) => steps),

@@ -13,6 +13,7 @@ import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { describeJsonError } from '../../../core/stdlib/formats/syntax-errors.ts';
 import { JAVA_PRODUCT, javaReleaseOf } from '../../../core/stdlib/java/version.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { withDisks } from '../disk/demand.ts';
 import type { HighLoad } from '../machine/load.ts';
 import type { LeftOutCheck } from './left-out.ts';
 import type { ComparedOutcome } from './outcome.ts';
@@ -40,6 +41,8 @@ export interface SavedOutcome extends HighLoad {
   readonly slackMs: number;
   /** Without it, any number above 0 met a lower limit of `ops`, `acknowledged` or `rate`. */
   readonly hasExactCounts?: boolean;
+  /** Without it, the hosts had isolated disks only if the cluster sets `disk.isolated`. */
+  readonly hasIsolatedDisks?: boolean;
   /** How long the real cluster idled before the timeline. Absent if it did not. */
   readonly uptimeMs?: number | undefined;
   /** How long the simulation took in the same comparison. */
@@ -67,6 +70,11 @@ export function findSavedOutcome(scenario: ScenarioModel): SavedOutcome | 'none'
     .filter((entry) => isOfReleases(entry, scenario));
   const named = (entry: SavedOutcome) => entry.name === scenario.name;
   return matching.find(named) ?? matching[0] ?? (outcomes.some(named) ? 'out of date' : 'none');
+}
+
+/** The scenario with the disks that the real hosts had, so that the simulation can be compared with them. */
+export function withDisksAsSaved(scenario: ScenarioModel, saved: SavedOutcome): ScenarioModel {
+  return withDisks(scenario, saved.hasIsolatedDisks === true);
 }
 
 /** @param played the part of the scenario that real hosts can run */

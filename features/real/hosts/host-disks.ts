@@ -1,4 +1,4 @@
-/** `disk: { isolated: true }` in a real run: the root directory of each host is an isolated disk. */
+/** The isolated disks of a real run. Each is the root directory of its host. */
 
 import type { PowerCut } from '../../../core/result/result.ts';
 import type { RunSpecification } from '../../../core/runner/specification.ts';

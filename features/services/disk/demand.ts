@@ -1,17 +1,11 @@
 /** Decides whether a run needs isolated disks, so that a scenario with only kills and partitions runs without FUSE. */
 
 import type { Selector } from '../../../core/plugin/matchers/selector.ts';
-import {
-  allSteps,
-  type ClusterModel,
-  type ScenarioModel,
-  type Step,
-} from '../../../core/scenario/model.ts';
+import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { faultStepsOf, losesUnsyncedData, POWER_FAULTS } from '../../real/disk/demand.ts';
 
-const POWER_FAULTS = ['power-off', 'replace'];
-/** The faults that act on a disk, unless they are `synced`. */
 const DISK_FAULTS = [...POWER_FAULTS, 'disk'];
 
 /** Returns the scenario without isolated disks, if its cluster has them on demand and no step needs them. */
@@ -24,13 +18,9 @@ export function withDisksOnDemand(scenario: ScenarioModel): ScenarioModel {
 }
 
 export function findStepThatNeedsDisks(scenario: ScenarioModel): Step | undefined {
-  const { cluster, setup, timeline, eventually } = scenario;
-  const steps = allSteps([...setup, ...timeline, ...eventually.flatMap((goal) => goal.steps)]);
-  return steps.find((step) => {
-    if (step.verb !== 'fault' || step.skip !== undefined) return false;
-    if (!DISK_FAULTS.includes(step.fault) || step.options.synced === true) return false;
-    return mayHitRealProcess(step.options.host as Selector, cluster);
-  });
+  return faultStepsOf(scenario)
+    .filter((step) => step.fault === 'disk' || losesUnsyncedData(step))
+    .find((step) => mayHitRealProcess(step.options.host as Selector, scenario.cluster));
 }
 
 /** Storms of real processes have `disk` faults only if `kinds` lists them. */

@@ -44,7 +44,7 @@ export default {
     restart: { how: '`stop`, then the start command' },
     pause: { how: 'SIGSTOP and SIGCONT' },
     'power-off': {
-      how: 'ends the network and all processes at once. Only an isolated disk loses unsynced data',
+      how: 'ends the network and all processes at once, and an isolated disk loses unsynced data',
     },
     reboot: { how: 'SIGTERM to one system after another, then the host loses power' },
     partition: { how: 'the firewall of the receiver drops the packets' },

@@ -747,6 +747,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '真实主机只为守护进程和工作负载报告 `{event}`，所以这项检查没有看到其他程序',
     '请在 `program` 中指定一个守护进程。要检查命令，请使用其 `run` 步骤的 `exit`。',
   ],
+  'check/lossless-power-cut': [
+    '这次断电不会丢失未同步的数据，因为真实主机没有隔离磁盘',
+    '请从集群的 `disk` 中删除 `isolated: false`。如果检查不依赖这种丢失，请给该故障加上 `synced: true`。',
+  ],
   'check/unsupported-disk-call': [
     '{host} 上的一个进程调用了隔离磁盘不支持的 {call}，所以本次运行的失败未必是服务的问题',
     '请配置服务不使用该调用，或设置 `disk: { isolated: false }`。',
