@@ -78,7 +78,7 @@ export class Machine implements Host {
         this.control.recordGap(owner, { kind: 'port', host, port }),
       hostsFile: () => this.disk.fileAt(HOSTS_FILE),
     });
-    this.table = new ProcessTable(this, this.random('start-up'));
+    this.table = new ProcessTable(this, this.random('start-up'), this.random('exit'));
 
     const hostAt = (address: string) => this.net.names.hostAt(address)?.name;
     const calls = new HostCalls(this.lane, options.keepsCalls ?? false, hostAt);

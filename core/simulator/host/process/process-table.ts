@@ -42,6 +42,7 @@ export class ProcessTable implements HostProcesses {
   constructor(
     private readonly machine: Host,
     private readonly startups: RandomStream,
+    private readonly exits: RandomStream,
   ) {}
 
   start(name: string, argv: readonly string[], options: StartOptions): Process {
@@ -129,7 +130,8 @@ export class ProcessTable implements HostProcesses {
     if (!exitDelay || !process.wasAskedToExit) return this.release(process, status, cause);
 
     this.halt(process);
-    lane.at(lane.now + this.drawMicros(exitDelay), () => this.release(process, status, cause));
+    const delayUs = drawMicros(this.exits, exitDelay);
+    lane.at(lane.now + delayUs, () => this.release(process, status, cause));
   }
 
   /** Ends the code of a process. Until `release`, it keeps its pid, ports and locks, and answers nothing. */
@@ -270,16 +272,12 @@ export class ProcessTable implements HostProcesses {
   }
 
   private startupOf(program: Program): number {
-    return this.drawMicros(
+    return drawMicros(
+      this.startups,
       this.startTimes.get(program.name) ??
         this.machine.options.startup[program.name] ??
         program.startup,
     );
-  }
-
-  private drawMicros({ minMs, maxMs }: Program['startup']): number {
-    const min = millisToMicros(minMs);
-    return maxMs > minMs ? this.startups.int(min, millisToMicros(maxMs)) : min;
   }
 
   private stop(process: Process): void {
@@ -309,4 +307,9 @@ export class ProcessTable implements HostProcesses {
       machine.lane.at(machine.lane.now, () => machine.enter(process, run), cause);
     }
   }
+}
+
+function drawMicros(random: RandomStream, { minMs, maxMs }: Program['startup']): number {
+  const min = millisToMicros(minMs);
+  return maxMs > minMs ? random.int(min, millisToMicros(maxMs)) : min;
 }
