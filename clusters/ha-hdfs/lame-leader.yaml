@@ -7,6 +7,7 @@
 name: a long ZooKeeper outage can make a ZKFC exit
 cluster: ./cluster.yaml
 seed: 2 # where it does
+uptime: 0s # likewise
 let: { lead: active NameNode }
 timeline:
   - { host: m3, run: hdfs dfs -mkdir /before }

@@ -11,6 +11,7 @@ cluster:
   conf:
     backup-masters: |
       m4
+uptime: 0s # the backup's last ping must be recent, or its session expires
 timeline:
   - { fault: partition, between: [m4, rest], ports: [2181], for: 30s }
   - { fault: kill, process: HMaster, host: m1 }

@@ -27,7 +27,7 @@ timeline:
       hdfs dfsadmin -saveNamespace
       hdfs --daemon stop namenode
       hdfs --daemon start namenode
-      hdfs dfsadmin -safemode wait
+      until hdfs dfsadmin -safemode wait; do sleep 1; done
   - host: c1
     run: HADOOP_TOKEN_FILE_LOCATION=my.token hdfs dfs -ls /
   - name: a token gives no other token

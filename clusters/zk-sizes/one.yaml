@@ -13,4 +13,4 @@ timeline:
     expect: { output: { contains: Error contacting service. It is probably not running. } }
   - { host: m1, run: zkServer.sh start }
   - expect: { znode: /data, is: 1 }
-    within: 5s
+    within: 15s

@@ -12,6 +12,7 @@ cluster:
   conf:
     # Longer than 5 s, the interval at which the NameNode checks its disk.
     core-site.xml: { ha.health-monitor.check-interval.ms: 10000 }
+uptime: 0s # the NameNode must check its disk before its controller does
 matrix: { behaviour: [fixed, old] }
 let: { old: active NameNode, new: standby NameNode }
 timeline:
