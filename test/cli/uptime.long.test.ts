@@ -26,7 +26,6 @@ const ELECTION = {
   cluster: 'quorate/zookeeper',
   timeline: [{ fault: 'kill', process: 'leader QuorumPeerMain' }, { wait: '5s' }],
 };
-const NOT_VARIED = 'did not vary the uptime';
 
 test('a failover that works only while DNS caches are fresh is unknown, and fails with an uptime', async () => {
   const timeline = [
@@ -75,14 +74,6 @@ test('merged shards show the uptime of extreme values and of a missed limit', as
   expect(stdout).toMatch(/ms, with seed (1, uptime 10.0|2, uptime 16.2) s/);
   expect(stdout).toMatch(/--seed \d --uptime 10s\.\.20s/);
   expect(stdout).toMatch(/at uptime +(10.0 s +16.2 s|16.2 s +10.0 s)\n/);
-  expect(stdout).not.toContain(NOT_VARIED);
-});
-
-test('a sweep says once that it did not vary the uptime, if it could have', async () => {
-  const run = project({ 'a.yaml': EARLY, 'b.yaml': EARLY, 'c.yaml': { ...EARLY, start: 'bare' } });
-  expect((await run('run . --seeds 1..2')).stdout.split(NOT_VARIED)).toHaveLength(2);
-  expect((await run('run c.yaml --seeds 1..2')).stdout).not.toContain(NOT_VARIED);
-  expect((await run('run a.yaml')).stdout).not.toContain(NOT_VARIED);
 });
 
 test('the page of a report replays a run with the uptime of the flag', async () => {

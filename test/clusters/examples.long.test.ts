@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import { quorate } from '../support/cli.ts';
+import { useDefaultTiming } from '../support/timing.ts';
+
+useDefaultTiming();
 
 // examples/node-raft and examples/clients run in test/package, from the installed package.
 test('the examples pass', async () => {

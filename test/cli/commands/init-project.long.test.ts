@@ -58,7 +58,6 @@ describe('a project', () => {
     async (name) => {
       await here('init', '--cluster', name);
       expect((await here('validate')).stdout).toBe('✓ 1 scenario, 1 cluster file: no problems\n');
-      expect(parse(read('cluster.yaml'))['restart-times'].DataNode).toBe('1s..10s');
       expect(read('cluster.yaml')).toContain(`name: ${name.replace('quorate/', '')}`);
     },
   );
@@ -74,7 +73,7 @@ describe('a project', () => {
   test('gets a configuration file, unless the folder already has one', async () => {
     await here('init');
     expect((await here('run', '--print-config')).stdout).toMatch(
-      /uptime +1m\.\.10m +quorate\.config\.yaml/,
+      /executor +inline +quorate\.config\.yaml/,
     );
     mkdirSync(join(folder, 'own'));
     writeFileSync(join(folder, 'own', '.quoraterc'), 'bail: true\n');
@@ -180,7 +179,6 @@ describe('a project from configuration files', () => {
     expect(await here('init', '--conf', 'etc', 'lab')).toMatchObject({ code: 0, stderr: '' });
     expect(parse(read('lab/cluster.yaml'))).toEqual({
       source: '../etc',
-      'restart-times': expect.objectContaining({ QuorumPeerMain: '1s..10s', NameNode: '1s..10s' }),
       hosts: { 'a1.x.org': {}, 'host-10-0-0-7': {}, w1: {}, a2: {}, client: {} },
     });
     expect(await derived('lab')).toEqual({

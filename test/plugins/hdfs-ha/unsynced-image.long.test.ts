@@ -22,7 +22,7 @@ test.each([
   const run = await play({ cluster: CLUSTER, start, timeline: [...steps, ...RECOVERY] });
 
   expect(run.passed).toBe(starts);
-  expect(run.report().includes('is corrupt with MD5 checksum')).toBe(!starts);
+  expect(run.report().includes('Failed to load FSImage')).toBe(!starts);
 });
 
 test('no seed keeps a new image', async () => {
