@@ -46,7 +46,7 @@ const KEYS = {
     shape: 'text',
     decides: true,
     about:
-      'The uptime, such as `1m..10m`, unless the scenario or its cluster sets one. Default: `35s..335s`',
+      'The uptime, such as `1m..10m`, unless the scenario or its cluster sets one. Default: `35s..5m35s`',
   },
   executor: { shape: 'text', decides: false, about: '`threads`, `inline` or `real`' },
   slack: {

@@ -10,6 +10,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { matchText, trimmedLines } from '../../core/plugin/matchers/pattern.ts';
 import { quorate, withoutSlowRunNote } from '../support/cli.ts';
+import { useDefaultTiming } from '../support/timing.ts';
 
 export type Block =
   | { readonly kind: 'file'; readonly line: number; readonly name: string; readonly text: string }
@@ -109,6 +110,8 @@ export async function playPage(
     blocks = blocksOf(page),
   }: Playing = {},
 ): Promise<string[]> {
+  useDefaultTiming();
+
   const wrong: string[] = [];
   const compared = (text: string) => (ignoring === 'times' ? withoutTimes(text) : text);
   let command = '';

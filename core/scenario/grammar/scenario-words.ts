@@ -40,7 +40,7 @@ export const SCENARIO_KEYWORDS = {
   },
   uptime: {
     about:
-      'How long the running cluster idles before custom stages, workloads and the timeline start. The seed picks a value from the range; the default is `35s..335s`, and `--uptime` overrides it',
+      'How long the running cluster idles before custom stages, workloads and the timeline start. The seed picks a value from the range; the default is `35s..5m35s`, and `--uptime` overrides it',
     takes: t.durationRange(),
     example: 'uptime: 1m..10m',
   },
