@@ -18,7 +18,7 @@ import { PluginList } from './load/plugin-list.ts';
 import { type ParsedYaml, readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
 import type { ClusterModel } from './model.ts';
-import { CLUSTER_NAMES, isClusterName, NAME_PREFIX } from './named-clusters.ts';
+import { CLUSTER_NAMES, isClusterName, NAME_PREFIX, tuningOf } from './named-clusters.ts';
 import {
   type ImportedSource,
   importedDirectoryOf,
@@ -198,7 +198,7 @@ export class ClusterLoader {
       const cluster = {
         model: {
           ...model,
-          ...(builtIn && { builtIn }),
+          ...(builtIn && { tuning: tuningOf(builtIn) }),
           ...(imported?.unsettled && { unsettled: imported.unsettled }),
           ...(maxTime !== undefined && { limits: { ...model.limits, time: maxTime } }),
         },

@@ -6,7 +6,7 @@ import type { ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
 import type { Values } from '../plugin/values/type.ts';
-import type { FileSystemRules, RunAssumption } from '../result/result.ts';
+import type { FileSystemRules, RunAssumption, TunedSetting } from '../result/result.ts';
 import type { WriteBack } from '../simulator/host/disk/write-back.ts';
 import type { SiteLatencies } from '../simulator/host/network/peers.ts';
 import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/sections.ts';
@@ -29,8 +29,8 @@ export type RestartPolicy = Values<typeof RESTART_POLICY_OPTIONS>;
 
 export interface ClusterModel extends ClusterPlan {
   readonly file: string;
-  /** The name of the built-in cluster that this one is or extends, if any. */
-  readonly builtIn?: string;
+  /** If this cluster is or extends a built-in one: what the tuned variant adds to that. */
+  readonly tuning?: readonly TunedSetting[];
   /** Set if the scenario is a finding that `quorate explore` has saved. */
   readonly finding?: SavedFinding;
   /** The properties that plugins added even though the user's configuration already assigns every daemon to a host. */

@@ -2,7 +2,6 @@
 
 import type { ScenarioResult, TunedSetting } from '../../result/result.ts';
 import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
-import { tuningOf } from '../../scenario/named-clusters.ts';
 import type { Reconfigure, Replayer } from '../replay/replay.ts';
 import { filesWith } from '../replay/with-key.ts';
 import { hasFailedCheck } from './decisive-syncs.ts';
@@ -17,11 +16,11 @@ export async function findHelpfulTuning(
   replay: Replayer,
 ): Promise<TunedSetting[]> {
   const { cluster, fails } = scenario;
-  if (!cluster.builtIn || fails || result.interrupted || !hasFailedCheck(result)) return [];
+  if (!cluster.tuning || fails || result.interrupted || !hasFailedCheck(result)) return [];
 
   const passesWith = async (settings: readonly TunedSetting[]) =>
     (await replay(replayWith(settings))).passed;
-  let candidates = tuningOf(cluster.builtIn).filter((setting) => !isDecided(setting, scenario));
+  let candidates = cluster.tuning.filter((setting) => !isDecided(setting, scenario));
   if (candidates.length === 0 || !(await passesWith(candidates))) return [];
 
   // The run always passes with `needed` and `candidates` together. The last of the fewest candidates that do is needed.
