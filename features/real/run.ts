@@ -18,7 +18,7 @@ import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { RUN_EXPLAINER } from '../../report/run-explainer.ts';
 import type { RunReport } from '../run/run.ts';
-import { losslessPowerCuts, withNeededDisks } from './disk/demand.ts';
+import { powerCutsOf, withNeededDisks } from './disk/demand.ts';
 import { equipmentFor } from './hosts/equipment.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
@@ -93,8 +93,9 @@ export default async function runReal(
 }
 
 function notesOnLosslessPowerCuts(scenario: ScenarioModel): Note[] {
-  return losslessPowerCuts(scenario).flatMap((step) =>
-    notesOn({ kind: 'power-cut-without-disk' }, step, {
+  const hasIsolatedDisks = scenario.cluster.disk.isolated === true;
+  return powerCutsOf(scenario).flatMap((step) =>
+    notesOn({ kind: 'real-power-cut', hasIsolatedDisks }, step, {
       waivers: scenario.waivers,
       rules: REAL_RULES,
     }),

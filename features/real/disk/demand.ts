@@ -25,7 +25,12 @@ export function withDisks(scenario: ScenarioModel, areIsolated: boolean): Scenar
 
 /** The power failures that would lose data, if the hosts had isolated disks. */
 export function losslessPowerCuts(scenario: ScenarioModel): Step<'fault'>[] {
-  return scenario.cluster.disk.isolated ? [] : faultStepsOf(scenario).filter(losesUnsyncedData);
+  return scenario.cluster.disk.isolated ? [] : powerCutsOf(scenario);
+}
+
+/** The power failures without `synced`. */
+export function powerCutsOf(scenario: ScenarioModel): Step<'fault'>[] {
+  return faultStepsOf(scenario).filter(losesUnsyncedData);
 }
 
 export function losesUnsyncedData({ fault, options }: Step<'fault'>): boolean {

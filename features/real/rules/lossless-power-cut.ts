@@ -4,8 +4,8 @@ import type { Example, Rule } from '../../../core/rules/rule.ts';
 
 declare module '../../../core/base/observation.ts' {
   interface Observations {
-    /** A step cuts the power of real hosts, without `synced`, in a cluster that declines isolated disks. */
-    'power-cut-without-disk': object;
+    /** A step cuts the power of real hosts, without `synced`. */
+    'real-power-cut': { readonly hasIsolatedDisks: boolean };
   }
 }
 
@@ -15,15 +15,20 @@ export const losslessPowerCut: Rule = {
   message:
     'this power failure loses no unsynced data, because the real hosts have no isolated disks',
   hint: 'Remove `isolated: false` from the `disk` of the cluster. If the checks do not depend on such a loss, add `synced: true` to the fault.',
-  judge: { 'power-cut-without-disk': () => ({}) },
+  judge: { 'real-power-cut': ({ hasIsolatedDisks }) => (hasIsolatedDisks ? undefined : {}) },
 };
 
 export function examples(): Example[] {
   return [
     {
       shows: 'the daemons are only killed',
-      observation: { kind: 'power-cut-without-disk' },
+      observation: { kind: 'real-power-cut', hasIsolatedDisks: false },
       gives: { says: 'loses no unsynced data' },
+    },
+    {
+      shows: 'the hosts have isolated disks',
+      observation: { kind: 'real-power-cut', hasIsolatedDisks: true },
+      gives: 'nothing',
     },
   ];
 }
