@@ -282,7 +282,7 @@ test('readers learn which segments there are, whoever writes', async () => {
   });
 });
 
-test('recent edits are served from memory, and a read beyond the end gets an error', async () => {
+test('recent edits are served from memory, and a read beyond the end finds none, as in 3.3.6', async () => {
   const conf = { 'dfs.ha.tail-edits.in-progress': 'true' };
   await ask(async (caller) => {
     await writing(caller, 3);
@@ -294,9 +294,7 @@ test('recent edits are served from memory, and a read beyond the end gets an err
     expect(await count(1, 100)).toEqual([7, 8 + 7 * 17]);
     expect(await count(2, 3)).toEqual([3, 8 + 3 * 17]);
     expect(await count(8, 100)).toEqual([0, 0]);
-    const beyond = await refusal(count(9, 100));
-    expect(beyond.text).toBe(
-      'org.apache.hadoop.hdfs.qjournal.server.NewerTxnIdException: Highest txn ID available in the journal is 7, but requested txns starting at 9.',
-    );
+    // HDFS-16771 made this an error in 3.4.0.
+    expect(await count(9, 100)).toEqual([0, 0]);
   }, conf);
 });

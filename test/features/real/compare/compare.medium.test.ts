@@ -31,6 +31,9 @@ function edit(name: string, change: (text: string) => string): void {
   writeFileSync(join(folder, name), change(before));
 }
 
+const withSyncLimit = (ticks) => (text) =>
+  text.replace('zoo.cfg:\n', `$&    syncLimit: ${ticks}\n`);
+
 const compareSaved = () => quorate(['compare', FILE, '--saved'], { PATH: '' }, folder);
 
 describe('a saved outcome', () => {
@@ -43,7 +46,7 @@ describe('a saved outcome', () => {
   });
 
   it('is out of date when a setting of the cluster has changed', async () => {
-    edit('cluster.yaml', (text) => `${text}    syncLimit: 6\n`);
+    edit('cluster.yaml', withSyncLimit(6));
     const { code, stdout } = await compareSaved();
     expect(stdout).toContain(`${SAVED} has the outcome of other steps or settings`);
     expect(code).toBe(1);
@@ -62,7 +65,7 @@ describe('a saved outcome', () => {
   it('differs from a simulation with another time-out, even one that passes', async () => {
     const load = async () => (await loadScenarios([join(folder, FILE)])).scenarios[0]!;
     const saved = findSavedOutcome(await load()) as SavedOutcome;
-    edit('cluster.yaml', (text) => `${text}    syncLimit: 10\n`);
+    edit('cluster.yaml', withSyncLimit(10));
     edit(FILE, (text) => text.replaceAll(/within: [\w.]+/g, 'within: 60s'));
     const slower = await load();
     const { result } = await play(slower, 1);
@@ -87,7 +90,7 @@ describe('a saved outcome', () => {
   it('from an earlier release does not vouch for a check that was added', async () => {
     edit(FILE, (text) => `sometimes: { cluster: led }\n${text}`);
     const { code, stdout } = await compareSaved();
-    expect(stdout).toMatch(/ PARTLY SAME .*\n +not confirmed, line 1: cluster: led\n/);
+    expect(stdout).toMatch(/ PARTLY SAME .*\n(.*\n)? +not confirmed, line 1: cluster: led\n/);
     expect(code).toBe(1);
   });
 
@@ -162,6 +165,7 @@ never: { event: zookeeper/delivered }
     'one message names all that the machine lacks',
     async () => {
       const bare = { PATH: folder, JAVA_HOME: undefined, XDG_CACHE_HOME: folder };
+      edit(FILE, (text) => text.replace('fault: power-off', '$&, synced: true'));
       const { code, stderr } = await quorate(['compare', FILE], bare, folder);
       expect(stderr).toMatch(/^1 real run will take about \d0 s\n/);
       expect(stderr).toMatch(/lacks .*`unshare`.*`bwrap` \(bubblewrap\), `mvn` \(maven\)/);
