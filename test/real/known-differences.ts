@@ -149,10 +149,6 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['4 exit code', '4 output'],
     why: 'the real server was still alive when the start script checked it after one second, so the script reported success. The server fails on both sides',
   },
-  'a NodeManager looks for the ResourceManager on its own host': {
-    at: ['4 output'],
-    why: 'the real NodeManager, still trying to register, did not stop within 5 s, so the script warned and killed it',
-  },
   'a job waits for a task that died with its NodeManager [timeout: 30000]': {
     at: ['7 output'],
     why: 'the real message of the failed cleanup has a stack trace',
@@ -181,10 +177,6 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   'running formatZK while the ZKFCs are up leaves two active NameNodes': {
     at: ['9 result'],
     why: 'the real `-formatZK` hung in a deadlock (ZOOKEEPER-4504), which the simulation only notes',
-  },
-  "the standby takes over when the active NameNode's host loses power [case: neighbour]": {
-    at: ['end.2 measure'],
-    why: MISSED_RETRANSMISSION,
   },
   'regions are split, moved and merged': {
     at: ['6 output'],
