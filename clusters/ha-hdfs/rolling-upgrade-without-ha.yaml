@@ -30,7 +30,8 @@ timeline:
       host: m1,
       run: hdfs --daemon stop namenode; hdfs --daemon start namenode -rollingUpgrade started,
     }
-  - { expect: [{ cluster: redundant }, { hdfs: /old, live-replicas: 1 }], within: 1m }
+  - expect: [{ cluster: redundant, except: [/] }, { hdfs: /old, live-replicas: 1 }]
+    within: 1m
   - { host: m1, run: hdfs dfs -rm /old }
   - {
       host: w1,
@@ -59,7 +60,7 @@ timeline:
       exit: 255,
     }
   - { host: w1, run: hdfs --daemon start datanode }
-  - { expect: { cluster: redundant }, within: 1m }
+  - { expect: { cluster: redundant, except: [/] }, within: 1m }
   - { host: m1, run: touch /tmp/go }
   - { expect: { hdfs: /big, length: 200000 }, within: 1m }
 

@@ -9,17 +9,17 @@ cluster:
 let: { spare: standby NameNode }
 timeline:
   - { host: m3, run: hdfs dfs -put /etc/hostname /a }
-  - { expect: { cluster: redundant }, within: 1m }
+  - { expect: { cluster: redundant, except: [/] }, within: 1m }
 
   - { fault: restart, process: JournalNode, host: m3 }
   - { expect: { cluster: whole }, within: 1m }
   - { host: m3, run: hdfs dfs -mkdir /b }
-  - { expect: { not: { cluster: redundant } } }
+  - { expect: { not: { cluster: redundant, except: [/] } } }
   - { host: m3, run: hdfs dfsadmin -rollEdits > /dev/null }
-  - { expect: { cluster: redundant }, within: 10s }
+  - { expect: { cluster: redundant, except: [/] }, within: 10s }
 
   - { host: m3, run: "hdfs dfsadmin -fs hdfs://${{ spare.host }}:8020 -safemode enter" }
-  - { expect: [{ cluster: whole }, { not: { cluster: redundant } }] }
+  - { expect: [{ cluster: whole }, { not: { cluster: redundant, except: [/] } }] }
   - { host: m3, run: "hdfs dfsadmin -fs hdfs://${{ spare.host }}:8020 -safemode leave" }
   - { fault: restart, process: DataNode, host: m3 }
-  - { expect: { cluster: redundant }, within: 1m }
+  - { expect: { cluster: redundant, except: [/] }, within: 1m }

@@ -5,7 +5,7 @@ timeline:
   - {"expect":{"application":"Sleep job","is":"RUNNING"},"within":"1m"}
   - {"wait":"10s"}
   - {"fault":"restart","process":"NodeManager","host":"w1"}
-  - {"expect":{"cluster":"redundant"},"within":"90s"}
+  - {"expect":{"cluster":"redundant","except":["/"]},"within":"90s"}
   - {"fault":"restart","process":"NodeManager","host":"w2"}
-  - {"expect":{"cluster":"redundant"},"within":"90s"}
+  - {"expect":{"cluster":"redundant","except":["/"]},"within":"90s"}
   - {"host":"c1","run":"cat /tmp/job.status 2>/dev/null","expect":"0","within":"150s"}

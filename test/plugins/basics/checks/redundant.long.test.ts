@@ -55,7 +55,7 @@ test('it waits for block reports and for as many replicas as can exist', async (
 test('it waits for regions to open and for NodeManagers to register again', async () => {
   const m1 = { roles: ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'ResourceManager'] };
   const run = await play({
-    cluster: { hosts: { m1, w1: { roles: ['HRegionServer', 'NodeManager'] } } },
+    cluster: { hosts: { m1, w1: { roles: ['DataNode', 'HRegionServer', 'NodeManager'] } } },
     timeline: ['HRegionServer', 'ResourceManager'].flatMap((process) => [
       gate,
       { fault: 'restart', process },
@@ -237,7 +237,7 @@ test('a standby must find its JournalNodes', async () => {
 test('a drained RegionServer is no spare until it has restarted', async () => {
   const m1 = { roles: ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster'] };
   const run = await play({
-    cluster: { hosts: { m1, 'r[1:2]': { roles: ['HRegionServer'] } } },
+    cluster: { hosts: { m1, 'r[1:2]': { roles: ['DataNode', 'HRegionServer'] } } },
     timeline: [
       gate,
       { host: 'm1', run: `echo "decommission_regionservers 'r1', true" | hbase shell -n` },
