@@ -42,7 +42,7 @@ over-seeds: [{ measure: zookeeper.without-leader, most: at most 1ms }]`,
 /** What the test adds to the configuration file of `init`. */
 const CONFIGURED: Record<DecidingKey, string | undefined> = {
   strictLevel: undefined,
-  uptime: undefined,
+  uptime: '1m..10m',
   strict: 'true',
   seed: '9',
   seeds: '2..3',

@@ -73,7 +73,7 @@ describe('a project', () => {
   test('gets a configuration file, unless the folder already has one', async () => {
     await here('init');
     expect((await here('run', '--print-config')).stdout).toMatch(
-      /executor +inline +quorate\.config\.yaml/,
+      /^configuration .*quorate\.config\.yaml$/m,
     );
     mkdirSync(join(folder, 'own'));
     writeFileSync(join(folder, 'own', '.quoraterc'), 'bail: true\n');
