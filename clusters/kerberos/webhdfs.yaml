@@ -9,6 +9,9 @@ cluster:
       hadoop.http.authentication.type: simple
       hadoop.http.authentication.kerberos.principal: HTTP/_HOST@LAB
       hadoop.http.authentication.kerberos.keytab: /etc/security/keytabs/spnego.service.keytab
+    hdfs-site.xml:
+      dfs.http.policy: HTTP_ONLY
+      ignore.secure.ports.for.testing: true # a secure DataNode otherwise needs HTTPS or jsvc
 timeline:
   - host: c1
     run: curl -s -X PUT 'http://m1:9870/webhdfs/v1/ann?op=MKDIRS&user.name=nn'

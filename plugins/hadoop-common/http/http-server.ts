@@ -10,6 +10,7 @@ import {
   urlDecoded,
 } from '../../../core/stdlib/http/index.ts';
 import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
+import type { Configuration } from '../conf/configuration.ts';
 import { boundTo } from '../ipc/net-utils.ts';
 import { type AbsentRoutes, ignoredParameters, refusedRoute } from './absent-routes.ts';
 import { hasValidTicket } from './requestor.ts';
@@ -31,6 +32,8 @@ interface ServerOptions {
   readonly absent?: AbsentRoutes;
   /** The keytab of the authentication filter, if the real server asks for tickets. */
   readonly keytab?: string | undefined;
+  /** The property that says whether the real server uses TLS. */
+  readonly policy?: { readonly conf: Configuration; readonly key: string };
 }
 
 export const ALL_METHODS = ['GET', 'PUT', 'POST', 'DELETE'];
@@ -126,6 +129,21 @@ export class HttpServer {
     });
   }
 
+  /**
+   * The real daemons and tools switch to HTTPS with the policy, so their requests are no difference. Unlike `curl` and
+   * `wget`, their simulated client names no user agent.
+   */
+  private notePlainHttp(request: HttpRequest): void {
+    const { daemon, policy } = this.options;
+    if (!policy || !request.headers.has('user-agent')) return;
+    if (policy.conf.get(policy.key)?.trim().toUpperCase() !== 'HTTPS_ONLY') return;
+
+    this.sys.caveat({
+      notModelled: `TLS (${daemon})`,
+      what: msg`[page-needs-https] under ${policy.key}=HTTPS_ONLY, the real server does not answer a plain HTTP request`,
+    });
+  }
+
   /** Routes a request to its handler. A `HEAD` request is passed on as `GET`. */
   private serve(request: HttpRequest): ReturnType<HttpHandler> {
     const query = request.target.slice(request.path.length);
@@ -138,6 +156,7 @@ export class HttpServer {
     const refused = refusedRoute(absent, method, path);
     if (refused !== undefined) return refusalPage(sys, daemon, refused);
 
+    this.notePlainHttp(request);
     this.noteMissingTicket(request);
     for (const name of ignoredParameters(absent, path)) {
       if (!request.query.has(name)) continue;

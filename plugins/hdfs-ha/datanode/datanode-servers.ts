@@ -145,6 +145,7 @@ function startHttpServer(datanode: DataNode, rpcBean: () => Bean): void {
     keytab,
     daemon: 'DataNode',
     absent: ABSENT_ROUTES.DataNode,
+    policy: { conf, key: 'dfs.http.policy' },
   });
 
   const startedMs = sys.clock.wall();

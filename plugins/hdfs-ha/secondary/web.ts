@@ -27,6 +27,7 @@ export function startSecondaryWeb({ sys, conf, log }: DaemonProcess, nameservice
     keytab,
     daemon: 'SecondaryNameNode',
     absent: ABSENT_ROUTES.SecondaryNameNode,
+    policy: { conf, key: 'dfs.http.policy' },
   });
   addDefaultPages(server, sys, {
     conf,

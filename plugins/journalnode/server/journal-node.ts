@@ -131,6 +131,7 @@ class JournalNode implements JournalHost {
       keytab,
       daemon: 'JournalNode',
       absent: ABSENT_ROUTES.JournalNode,
+      policy: { conf, key: 'dfs.http.policy' },
       port: httpPort,
       bind:
         conf.read(journalKeys['dfs.journalnode.http-bind-host']) ??

@@ -55,6 +55,7 @@ export function startHistoryWeb(
     keytab,
     daemon: 'JobHistoryServer',
     absent: ABSENT_ROUTES.JobHistoryServer,
+    policy: { conf, key: 'mapreduce.jobhistory.http.policy' },
   });
 
   const startedOn = sys.clock.wall();

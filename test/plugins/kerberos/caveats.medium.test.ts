@@ -59,6 +59,22 @@ test('_HOST without a realm is noted, and so is service authorization', async ()
   expect(await caveatsOf(cluster, 'true')).toEqual(['hadoop.security.authorization', 'dn/_HOST']);
 });
 
+test('plain HTTP is noted under HTTPS_ONLY, unless a Hadoop tool sends it', async () => {
+  const clusterWith = (policy: string) => ({
+    plugins: ['hdfs-ha'],
+    hosts: { m1: { roles: ['NameNode', 'DataNode'] } },
+    conf: {
+      'core-site.xml': { 'fs.defaultFS': 'hdfs://m1:9000' },
+      'hdfs-site.xml': { 'dfs.http.policy': policy },
+    },
+  });
+  const curl = 'curl -sf http://m1:9870/jmx';
+
+  expect(await caveatsOf(clusterWith('HTTPS_ONLY'), curl)).toContain('TLS (NameNode)');
+  expect(await caveatsOf(clusterWith('HTTPS_ONLY'), 'hdfs fsck /')).not.toContain('TLS (NameNode)');
+  expect(await caveatsOf(clusterWith('HTTP_AND_HTTPS'), curl)).not.toContain('TLS (NameNode)');
+});
+
 test('a ZooKeeper login is noted if the KDC is unreachable, or either key is outdated', async () => {
   const section = (name: string) => `${name} { com.sun.security.auth.module.Krb5LoginModule required
     useKeyTab=true keyTab="/etc/${name}.keytab" principal="${name}/m1"; };`;

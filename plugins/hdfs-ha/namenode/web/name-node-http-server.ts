@@ -42,6 +42,7 @@ export function startHttpServer(parts: NameNodeParts): void {
     keytab,
     daemon: 'NameNode',
     absent: ABSENT_ROUTES.NameNode,
+    policy: { conf: node.conf, key: 'dfs.http.policy' },
   });
   const servlet = new ImageServlet(sys, log, node.conf, image, () => context.state);
   server.handle('/imagetransfer', (request) => servlet.handle(request), ['GET', 'PUT']);

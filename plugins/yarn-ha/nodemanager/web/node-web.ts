@@ -51,6 +51,7 @@ export function startNodeWeb(process: DaemonProcess, view: NodeView): HttpServer
     keytab,
     daemon: 'NodeManager',
     absent: ABSENT_ROUTES.NodeManager,
+    policy: { conf, key: 'yarn.http.policy' },
   });
 
   const startedOn = sys.clock.wall();

@@ -51,6 +51,7 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
     keytab,
     daemon: 'ResourceManager',
     absent: ABSENT_ROUTES.ResourceManager,
+    policy: { conf, key: 'yarn.http.policy' },
   });
 
   const info = (request: HttpRequest) =>

@@ -337,6 +337,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '未设置 HDFS_DATANODE_SECURE_USER（Hadoop 2 中为 HADOOP_SECURE_DN_USER）时，依赖特权端口的真实 DataNode 无法启动',
   'proxy-user-ignored': '这里会忽略它；真实的请求以 {1} 的身份执行，且须经 hadoop.proxyuser.* 允许',
   'host-is-alias': '真实的 Hadoop 可能使用规范主机名 {1}，它与 {2} 不匹配',
+  'page-needs-https': '在 {1}=HTTPS_ONLY 时，真实的服务器不响应普通的 HTTP 请求',
   'page-needs-ticket': '对 {1} 的请求没有有效票据，真实的服务器可能拒绝它',
   'malformed-request': '格式错误的 {1}',
   'malformed-unanswered': '这里会返回错误，而真实的 leader 可能让会话一直等待',
