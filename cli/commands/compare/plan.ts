@@ -54,7 +54,7 @@ export async function planComparison(
   }
 
   const part = saved?.leftOut ? await findPlayablePart(equipped, saved.leftOut) : playable;
-  const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
+  const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(part.scenario.uptime, seed) / 1_000;
   // The simulation may try other seeds, which must keep the real run's durations.
   const fixed = withFixedUptime(withDrawnDurations(part.scenario, seed), uptimeMs);
   // The default restart times stand for any machine, up to a busy one, but the real run has had just one.

@@ -1,17 +1,31 @@
 /** Decides whether the hosts of the real ZooKeeper, Hadoop and HBase get isolated disks. */
 
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
+import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
+import { LINUX_WRITE_BACK_US } from '../../../core/simulator/host/disk/write-back.ts';
 
 export const POWER_FAULTS = ['power-off', 'replace'];
 
 /** Returns the scenario with isolated disks if a fault needs them, unless its cluster declines them. */
 export function withNeededDisks(scenario: ScenarioModel): ScenarioModel {
-  if (scenario.cluster.disk.isIsolationDeclined) return scenario;
+  const { isolated, isIsolationDeclined } = scenario.cluster.disk;
+  if (isolated || isIsolationDeclined) return scenario;
+
+  const steps = faultStepsOf(scenario);
+  if (steps.some(losesUnsyncedData)) return withStartWrittenBack(withDisks(scenario, true));
 
   // A disk can fill up without isolation.
-  const needsDisks = (step: Step<'fault'>) =>
-    losesUnsyncedData(step) || (step.fault === 'disk' && step.options.is !== 'full');
-  return faultStepsOf(scenario).some(needsDisks) ? withDisks(scenario, true) : scenario;
+  const needsDisks = steps.some(({ fault, options }) => fault === 'disk' && options.is !== 'full');
+  return needsDisks ? withDisks(scenario, true) : scenario;
+}
+
+/**
+ * A running cluster stands for one that has been up for a while. Without an uptime, a power failure would destroy what
+ * only a first start leaves unsynced, such as ZooKeeper's first snapshot.
+ */
+function withStartWrittenBack(scenario: ScenarioModel): ScenarioModel {
+  if (scenario.uptime || STAGES_BEFORE_RUNNING.includes(scenario.start)) return scenario;
+  return { ...scenario, uptime: { min: LINUX_WRITE_BACK_US, max: LINUX_WRITE_BACK_US } };
 }
 
 /** Decides in place of {@link withNeededDisks}. A cluster that asks for isolated disks keeps them. */

@@ -32,6 +32,14 @@ test.each([
   expect(losslessPowerCuts(scenario)).toEqual([]);
 });
 
+test('the first start is written back before a power failure, unless the scenario has an uptime', async () => {
+  const written = await load([POWER_OFF]);
+  expect((await findPlayablePart(written)).scenario.uptime).toEqual({ min: 35e6, max: 35e6 });
+
+  const uptime = { min: 0, max: 0 };
+  expect((await findPlayablePart({ ...written, uptime })).scenario.uptime).toEqual(uptime);
+});
+
 test('`isolated: false` declines them, and leaves a saved outcome valid', async () => {
   const declined = await load([POWER_OFF], { disk: { isolated: false } });
   expect(losslessPowerCuts((await findPlayablePart(declined)).scenario)).toHaveLength(1);
