@@ -198,7 +198,7 @@ export class ClusterLoader {
       const cluster = {
         model: {
           ...model,
-          ...(builtIn && { tuning: tuningOf(builtIn) }),
+          ...(builtIn && { builtIn, tuning: tuningOf(builtIn) }),
           ...(imported?.unsettled && { unsettled: imported.unsettled }),
           ...(maxTime !== undefined && { limits: { ...model.limits, time: maxTime } }),
         },

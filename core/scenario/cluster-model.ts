@@ -29,7 +29,9 @@ export type RestartPolicy = Values<typeof RESTART_POLICY_OPTIONS>;
 
 export interface ClusterModel extends ClusterPlan {
   readonly file: string;
-  /** If this cluster is or extends a built-in one: what the tuned variant adds to that. */
+  /** The name of the built-in cluster that this one is or extends, if any. */
+  readonly builtIn?: string;
+  /** What the tuned variant adds to that cluster. */
   readonly tuning?: readonly TunedSetting[];
   /** Set if the scenario is a finding that `quorate explore` has saved. */
   readonly finding?: SavedFinding;

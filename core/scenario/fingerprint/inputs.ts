@@ -63,7 +63,7 @@ export function scenarioInputs(scenario: ScenarioModel) {
 function clusterInputs(cluster: ClusterModel) {
   const { assumed, unsettled } = cluster;
   return {
-    ...omit(cluster, ['file', 'tuning', 'finding', 'defaultRestartTimes']),
+    ...omit(cluster, ['file', 'builtIn', 'tuning', 'finding', 'defaultRestartTimes']),
     // Stored fingerprints have only the format, from which the rest of `finding` follows.
     findingFormat: cluster.finding?.format,
     assumed: assumed?.map(({ id, affects, touches, names }) => ({
