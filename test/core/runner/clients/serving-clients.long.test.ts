@@ -139,6 +139,7 @@ test.each([
 
 test.each([
   ['000', 'is not', { 'service-accounts': true }],
+  ['750', 'is not', { 'service-accounts': true }],
   ['711', 'is', { 'service-accounts': true }],
   // Daemons and clients both run as root, which makes every client the superuser.
   ['000', 'is', {}],
