@@ -55,7 +55,7 @@ const AFTER_HEALING: RestartRule = {
 };
 
 /** Identifies a daemon, and its unit or container: `m1 NameNode`. */
-function daemonKey(host: HostPlan | undefined, role: string): string {
+function daemonKey(host: Pick<HostPlan, 'name'> | undefined, role: string): string {
   return `${host?.name} ${role}`;
 }
 
@@ -64,7 +64,7 @@ export class Supervisor implements RunObserver {
   private readonly startQueues = new Map<string, Promise<unknown>>();
   /** `daemonKey` -> the times of its restarts. */
   private readonly restartTimesUs = new Map<string, readonly number[]>();
-  /** The units, as `daemonKey`, that `systemctl` has stopped or is restarting. */
+  /** The units, as `daemonKey`, that `systemctl` or a fault has stopped or is restarting. */
   private readonly stoppedUnits = new Set<string>();
   /** Unit -> whether it starts at boot, if `systemctl` has changed that. */
   private readonly enabledAtBoot = new Map<string, boolean>();
@@ -165,6 +165,11 @@ export class Supervisor implements RunObserver {
   private isStartedByHeal(host: HostPlan, role: string): boolean {
     const membership = this.context.registry.roles.get(role)?.definition.membership;
     return membership?.returnsByStart === true || !this.members.hasLeft(host, role);
+  }
+
+  /** Keeps a daemon's unit from restarting it until it is started again, as `systemctl stop` does. */
+  stopUnit({ host, program }: ProcessView): void {
+    this.stoppedUnits.add(daemonKey({ name: host }, program));
   }
 
   /** Starts a daemon again that has exited. */

@@ -102,6 +102,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   recordFault(running, injector, handle);
   timeline.changed();
 
+  for (const { process } of injector.stopping) context.supervisor.stopUnit(process);
   if (injector.stopping.length > 0 || injector.rebooted.length > 0) openSignalsAhead(running);
   if (injector.rebooted.length > 0) await shutDown(running, injector, handle);
   await untilEffectVisible(context);

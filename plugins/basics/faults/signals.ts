@@ -58,7 +58,9 @@ export const stop = defineFault({
   },
   example: { fault: 'stop', process: 'QuorumPeerMain', host: 'm1' },
   draw: (random) => random.process(),
-  noEffect: missesSigterm,
+  // A step with a `timeout` expects that SIGTERM may not be enough.
+  noEffect: (world, options) =>
+    options.timeout === undefined ? missesSigterm(world, options) : undefined,
   begin(world, { process, host, timeout }) {
     for (const target of world.targets(process, host)) world.stop(target, timeout);
   },

@@ -51,6 +51,10 @@ const PAIRS: readonly Pair[] = [
     },
     { claim: `\`${fault.fault}\` ends the answers`, steps: [fault, NO_ANSWER], needs: NETWORK },
   ]),
+  {
+    claim: '`stop` kills a paused process after its timeout',
+    steps: [PAUSE, { ...STOP, timeout: '1s' }, GONE],
+  },
   { claim: '`restart` leaves the daemon running', steps: [RESTART, RUNNING] },
   { claim: '`restart` can be repeated', steps: [RESTART, RESTART, UP_AGAIN] },
   { claim: '`heal: everything` starts the daemon', steps: [KILL, { heal: 'everything' }, RUNNING] },

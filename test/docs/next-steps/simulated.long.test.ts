@@ -23,6 +23,18 @@ test.each([
   ]),
 );
 
+test.each([
+  [{ restart: 'always' }, {}],
+  [{ restart: 'on-failure' }, { timeout: '1ms' }],
+])('a daemon stays down after `stop` under `systemd: %j`', async (systemd, options) => {
+  const daemon = { process: 'QuorumPeerMain', host: 'm1' };
+  const timeline = [
+    { fault: 'stop', ...daemon, ...options },
+    { expect: { ...daemon, is: 'gone' }, for: '1m' },
+  ];
+  (await play({ cluster: { extends: 'quorate/zookeeper', systemd }, timeline })).expectPassed();
+});
+
 test.each<[claim: string, cluster: string, steps: string[]]>([
   [
     '`znode` sees what a client has just written and deleted',
