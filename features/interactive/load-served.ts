@@ -2,8 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { omit } from '../../core/base/util/records.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { LoadSettings } from '../../core/scenario/deciding-settings.ts';
+import { withoutDefaultRestartTimes } from '../../core/scenario/default-timing.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
 import { rejectCommands } from '../../core/scenario/real-members.ts';
 import { type LoadedFiles, loadProject } from '../import/load-project.ts';
@@ -69,7 +71,7 @@ export async function loadServedScenario(
     throw new QuorateError('shell/one-scenario', { flag: '`--timeline`', count });
   }
 
-  const [own, expected] = [scenario.cluster, base.scenario.cluster].map(withoutNameAndFile);
+  const [own, expected] = [scenario.cluster, base.scenario.cluster].map(comparedPart);
   if (!isDeepStrictEqual(own, expected))
     throw new QuorateError('serve/other-cluster', { timeline: timeline.name, file: base.file });
   return toServedScenario(scenario, files, seed);
@@ -84,6 +86,7 @@ function toServedScenario(
   return { scenario, registry, seed: seed ?? scenario.seed, sources, warnings, loaded };
 }
 
-function withoutNameAndFile({ file: _, name: __, ...cluster }: ClusterModel) {
-  return cluster;
+/** A saved trial or an exercise has no default restart times, yet it is on the same cluster. */
+function comparedPart(cluster: ClusterModel) {
+  return omit(withoutDefaultRestartTimes(cluster), ['file', 'name']);
 }

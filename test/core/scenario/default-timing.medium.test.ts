@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { FINDING_HEADING } from '../../../core/scenario/saved-finding.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
+import { loadServedScenario } from '../../../features/interactive/load-served.ts';
 import { quorate } from '../../support/cli.ts';
 import { play } from '../../support/play.ts';
 import { scratchDirectory } from '../../support/scratch.ts';
@@ -102,4 +103,19 @@ test.each([
   );
 
   expect([uptime, cluster.restartTimes]).toEqual([undefined, undefined]);
+});
+
+test('`serve` accepts a scenario of `assess` as the timeline of its cluster', async () => {
+  const file = { name: 'cluster.yaml', text: 'extends: quorate/zookeeper\n' };
+  const text = `# Written by \`quorate assess\`.\n${ZOOKEEPER.replace('quorate/zookeeper', './cluster.yaml')}`;
+  const timeline = { name: 'trial.yaml', text };
+  const options = {
+    timeline,
+    params: {},
+    cwd: scratchDirectory(),
+    start: undefined,
+    seed: undefined,
+  };
+
+  expect(await loadServedScenario(file, options)).toHaveProperty('scenario');
 });
