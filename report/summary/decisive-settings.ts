@@ -12,7 +12,12 @@ export function describeDecisiveSettings({
   if (!helpfulTuning) return notes;
 
   const settings = helpfulTuning.map(formatSetting).join(', ');
-  return [...notes, msg`[tuning-helps] this run passes if the cluster has ${settings}`];
+  notes.push(msg`[tuning-helps] this run passes if the cluster has ${settings}`);
+  if (helpfulTuning.some((setting) => 'unreachable' in setting))
+    notes.push(
+      msg`[neighbour-is-a-fact] \`unreachable\` is no property, but a fact about your network: set it only if a connection to a powered-off host fails there with "No route to host"`,
+    );
+  return notes;
 }
 
 /** As the user would write it in the cluster. */

@@ -1125,6 +1125,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'sync-saved-data':
     '这次运行能通过，只因为 `{1}` 是 true；若为 false，断电会使 {2} 上的数据丢失，运行就会失败',
   'no-sync-lost-data': '因为 `{2}` 是 false，断电使 {1} 上的数据丢失；若为 true，这次运行就能通过',
+  'neighbour-is-a-fact':
+    '`unreachable` 不是配置项，而是对你的网络的描述：只有在连接断电主机会报 "No route to host" 时才设置它',
   'tuning-helps': '若集群设置了 {1}，这次运行就能通过',
   capped: '{1} 申请的{2}是 {3}{4}，实际得到 {5}，即 `{6}` 的限制',
 
