@@ -51,7 +51,7 @@ export const addInit: AddCommand = (program, lazy) =>
     .addOption(
       new Option(
         '--cluster <name>',
-        'start from this cluster: zookeeper (the default), hdfs-ha, yarn-ha, hbase or full-stack; or from a real service: etcd, redis, postgres or mongodb',
+        'start from this cluster: zookeeper (the default), hdfs-ha, yarn-ha, hbase or full-stack, the last four also with -tuned; or from a real service: etcd, redis, postgres or mongodb',
       ).conflicts(['conf', 'plugin']),
     )
     .addOption(

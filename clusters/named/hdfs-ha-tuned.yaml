@@ -11,7 +11,7 @@ hosts:
 network: { unreachable: neighbour } # a host without power is reported after 3 s
 conf:
   core-site.xml:
-    ipc.client.rpc-timeout.ms: 60000 # by default, a call to a dead host never ends
+    ipc.client.rpc-timeout.ms: 60000 # by default, a call to a dead host waits until TCP gives up
   hdfs-site.xml:
     dfs.datanode.synconclose: true # closed files survive a power cut
     dfs.client.socket-timeout: 10000 # default: 60000

@@ -38,7 +38,6 @@ Examples:
   $ quorate run clusters -t '/^a (paused|cut-off) leader/' --bail
   $ quorate run clusters --tag disks --tag '!slow'
   $ quorate run clusters --seeds 1..20 -j 4  run each scenario with 20 seeds
-  $ quorate run clusters --seeds 1..20
   $ quorate run clusters --seeds 1..800 --shard 2/8 --reporter json=2.json
   $ quorate run clusters --reporter pretty --reporter junit=report.xml
   $ quorate run lab.yaml --trace lab.jsonl   write all events, one per line

@@ -1,4 +1,4 @@
-/** `disk: { isolated: true }`: the run's handle to its file server (`server/main.ts`), which gives each host a disk. */
+/** Isolated disks: the run's handle to its file server (`server/main.ts`), which gives each host a disk. */
 
 import type { ChildProcess, StdioOptions } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
