@@ -7,6 +7,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { quorate } from '../../support/cli.ts';
 import { missingTerminal, RealTerminal } from '../../support/real-terminal.ts';
 import { CLUSTER } from '../../support/shell-session.ts';
+import { useDefaultTiming } from '../../support/timing.ts';
+
+useDefaultTiming();
 
 const PAGE = readFileSync('docs/reference/shell.md', 'utf8');
 const [greeting = '', session = ''] = [...PAGE.matchAll(/```console\n(.*?)```/gs)].map(

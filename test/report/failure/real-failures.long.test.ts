@@ -7,11 +7,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { runScenario } from '../../../features/run/run.ts';
 import { drawFailure } from '../../../report/failure/failure.ts';
 import { drawShortEnd, drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { fitLines } from '../../../report/text/fit.ts';
 import { styleFor } from '../../../report/text/style.ts';
+import { useDefaultTiming } from '../../support/timing.ts';
 
 const FOLDER = 'test/fixtures/failures';
 const files = readdirSync(FOLDER).filter(
@@ -21,7 +23,10 @@ const files = readdirSync(FOLDER).filter(
 /** The failure in both forms, without the folder in its places. */
 async function drawn(name: string): Promise<{ short: string; whole: string }> {
   const file = `${FOLDER}/${name}`;
-  const { scenarios, problems } = await loadScenarios([file]);
+  const { scenarios, problems } = await loadScenarios(
+    [file],
+    (await loadProjectSettings(false)).settings,
+  );
   expect(problems).toEqual([]);
   const { result } = await runScenario(scenarios[0]!, {
     seed: 1,
@@ -65,6 +70,7 @@ function shownIn(page: string): [string, string][] {
 }
 
 test('the docs page about failures matches the real output', async () => {
+  useDefaultTiming();
   const shown = shownIn(readFileSync('docs/reading-a-failure.md', 'utf8'));
   expect(shown).toHaveLength(4);
   for (const [name, text] of shown)
