@@ -10,8 +10,12 @@ import { playAll } from '../../features/test-api/index.ts';
 import type { JsonReport } from '../../report/reporters/json.ts';
 import { start } from '../support/cli.ts';
 import { tempProject } from '../support/temp-project.ts';
+import { useDefaultTiming } from '../support/timing.ts';
 import { embeddedIn } from '../support/web-page.ts';
 import { NO_BROWSER, startBrowser } from './browser.ts';
+
+// Runs in this process are compared with those of another, which has the defaults.
+useDefaultTiming();
 
 /** Each scenario passes with `--no-config --no-strict`, and fails only through the setting that it is named after. */
 const FAILING: Record<keyof DecidingSettings, { readonly by: string; readonly steps: string }> = {

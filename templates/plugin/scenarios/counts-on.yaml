@@ -1,6 +1,7 @@
 # A beacon must remember its count after a power loss.
 name: a beacon resumes counting after a power failure
 cluster: ./cluster.yaml
+uptime: 0s # the checks name the first numbers
 timeline:
   - expect: { beacon/reached: at least 3, host: m1 }
     within: 10s

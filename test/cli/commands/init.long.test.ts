@@ -2,6 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { quorate } from '../../support/cli.ts';
+import { useDefaultTiming } from '../../support/timing.ts';
+
+useDefaultTiming();
 
 test('the scenarios of a new plugin pass with every executor', async () => {
   const flags = ['--verify-determinism', '--reporter', 'json'];

@@ -44,7 +44,8 @@ test('a forbidden call is reported with its package and the plugin line that led
 test('`console.log` shows the host and the virtual time, and keeps its format', () => {
   const plugin = pluginThat("await sys.sleep(7_000); console.log('%d apples', 3);");
   const { text } = project({ 'p.ts': plugin, 's.yaml': SCENARIO }).quorate();
-  expect(text).toMatch(/\[a 7\.\d+ s\] 3 apples/);
+  // The default uptime of 35 s comes first.
+  expect(text).toMatch(/\[a 42\.\d+ s\] 3 apples/);
 });
 
 test.each(['--executor inline', '--executor threads', '--why', '--verify-determinism'])(

@@ -4,6 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { quorate } from '../../support/cli.ts';
 import { missingTerminal, RealTerminal } from '../../support/real-terminal.ts';
+import { useDefaultTiming } from '../../support/timing.ts';
+
+// Runs in this process are compared with those of another, which has the defaults.
+useDefaultTiming();
 
 const CLUSTER = 'clusters/zk-ensemble/cluster.yaml';
 const SCENARIO = 'clusters/zk-ensemble/leader-killed.yaml';
