@@ -65,7 +65,7 @@ exercise: { task: Wait., reason: It is early., fix: Wait. }
 timeline: [{ wait: 1s, as: fix }]
 eventually: { cluster: led }
 `;
-  const uptime = { range: { min: 1_000_000, max: 1_000_000 }, overrides: false };
+  const uptime = { range: { min: 1_000_000, max: 1_000_000 }, overrides: true };
   const set = {
     texts: { 'e.yaml': text },
     folder: '/',
