@@ -29,7 +29,13 @@ async function watchDuring(line: string) {
     { host: 'c1', run: shell("create 't', 'f'; put 't', 'r', 'f:c', 'v'") },
     { host: 'c1', run: `${LOCATE}; (sleep 20; ${line}) >/dev/null 2>&1 &` },
     { fault: 'delay', between: ['c1', 'm1'], by: '1ms' },
-    { expect: [{ regions: 't', open: 1 }, { row: 'r', table: 't' }, { cluster: 'redundant' }] },
+    {
+      expect: [
+        { regions: 't', open: 1 },
+        { row: 'r', table: 't' },
+        { cluster: 'redundant', except: ['/'] },
+      ],
+    },
   ];
   return play({ cluster, uptime: '0s', timeline }, { strict: true });
 }

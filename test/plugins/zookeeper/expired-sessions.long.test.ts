@@ -6,7 +6,8 @@ import { type Client, connect, Mutex, ZooKeeper } from '../../../core/plugin/zoo
 import { play } from '../../support/play.ts';
 
 const INLINE = { executor: 'inline' } as const;
-const redundant = { cluster: 'redundant' };
+/** One of the clusters has a single DataNode. */
+const redundant = { cluster: 'redundant', except: ['/'] };
 const gate = { expect: redundant, within: '2m' };
 const pause = (process: string, time: string) => [
   { fault: 'pause', process, for: time, as: 'gc' },
