@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-# fsync fails with an input/output error. The server cannot know what is on the disk, so it exits at
-# the first error.
+# fsync fails with an input/output error. The server cannot know what is on the disk, so the simulated one
+# exits at the first error. A real 3.8.4 only ends its role and carries on: the known bug that is waived below.
 name: a server exits when fsync fails
 cluster: ./cluster.yaml
 let: { lead: leader QuorumPeerMain, broken: any follower QuorumPeerMain }
