@@ -142,7 +142,7 @@ describe('with each package manager', () => {
       const packages = [`quorate@file:${tarball}`, `quorate-plugin-speller@file:${plugin}`];
       await type(folder, manager, 'add', ...flags, ...packages);
       const quorate = (...words: string[]) => type(folder, manager, ...exec, 'quorate', ...words);
-      expect(await quorate('run', 'plugins.yaml')).toMatch(/ PASS .* seed 7 /);
+      expect(await quorate('run', 'plugins.yaml')).toMatch(/ PASS .* seed 7\b/);
 
       expect(await quorate('init', 'labs')).toContain('so that CI can install Quorate');
       const { dependencies } = JSON.parse(readFileSync(join(folder, 'labs/package.json'), 'utf8'));
