@@ -22,8 +22,6 @@ const CLOSE_WARNING = 'the real client logs a warning when its connection closes
 const NO_CAUSES = 'the real error also lists its causes';
 const FULL_CLASS_NAMES = 'the real log has full class names';
 const OWN_HELP = "Quorate's help texts are in its own words";
-const MISSED_RETRANSMISSION =
-  "the real failover was 3 s faster, so the host was back for the writer's retransmission after 26 s. The simulated writer waits for the next one, after 51 s";
 const LATE_EXIT =
   'the real daemon failed only after the start script had checked it, so the script returned 0';
 
@@ -95,11 +93,6 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['5 exit code', '8 output'],
     why: `${LATE_EXIT}. The real layout version is also older`,
   },
-  "hadoop 3.4.2: the standby takes over when the active NameNode's host loses power [case: neighbour]":
-    {
-      at: ['end.2 measure'],
-      why: MISSED_RETRANSMISSION,
-    },
   'hbase 2.6.4-hadoop3: the master fails to start without hbase.version': {
     at: ['5 output'],
     why: "just after the master's exit, only the simulated `jps` lists the JVM that clears its znode",

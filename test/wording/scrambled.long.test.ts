@@ -7,6 +7,10 @@ import { beforeAll, expect, test } from 'vitest';
 import { buildScrambled } from '../../tools/scramble/build.ts';
 import { quorate } from '../support/cli.ts';
 import { tempProject } from '../support/temp-project.ts';
+import { useDefaultTiming } from '../support/timing.ts';
+
+// The scrambled build runs as a child process, which has the defaults.
+useDefaultTiming();
 
 /** These follow the wording or the machine. */
 const VARYING_FIELDS = ['messages', 'problemFacts', 'wallTimeMs'];
