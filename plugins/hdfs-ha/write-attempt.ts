@@ -8,10 +8,11 @@ import {
   resultOrException,
 } from '../hadoop-common/api.ts';
 import { CAN_WRITE, cannotWrite, mayNotWrite, readProfile } from '../zookeeper/api.ts';
-import { HDFS_SITE, hdfsKeys } from './keys/index.ts';
+import { isRootClosed } from './closed-root.ts';
+import { HDFS_SITE } from './keys/index.ts';
 import { nameNodeAddress, nameNodeIds, orUnsuffixed } from './nameservices.ts';
 import { plannedNameservices, superuserOf } from './placement.ts';
-import { connectHdfs, type Hdfs, type HdfsStatus } from './public/index.ts';
+import { connectHdfs, type Hdfs } from './public/index.ts';
 import { neededLogin } from './workloads/workload-login.ts';
 
 const OVER_QUOTA = 'QuotaExceededException';
@@ -32,14 +33,13 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
   const path = `/serving-${sys.host.name}`;
   return asHadoopClient(sys, async () => {
     const loginUser = sys.env.get('HADOOP_USER_NAME') ?? sys.user;
-    const conf = Configuration.load(sys, HDFS_SITE);
-    for (const uri of fileSystems(conf, nameservices)) {
+    for (const uri of fileSystems(Configuration.load(sys, HDFS_SITE), nameservices)) {
       const hdfs = connectAs(sys, user, uri);
       const error = await exceptionOf(() => hdfs.write(path, 'x', { overwrite: true }));
       // The only quota above this file is that of the root, which every file counts against.
       if (error?.javaClass.endsWith(OVER_QUOTA)) return cannotWrite(error.text);
       if (error) throw error;
-      if (loginUser === user || !isClosed(await hdfs.status('/'), user, conf)) continue;
+      if (loginUser === user || !(await isRootClosed(sys, uri, user))) continue;
 
       // Permissions may be off, or the user may be in the supergroup.
       const refusal = await exceptionOf(() => connectAs(sys, loginUser, uri).status(path));
@@ -52,21 +52,6 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
 function connectAs(sys: System, user: string, uri: string): Hdfs {
   sys.env.set('HADOOP_USER_NAME', user);
   return connectHdfs(sys, { 'fs.defaultFS': uri });
-}
-
-/** Whether only superusers may enter a directory. The group's bits also limit the entries of an ACL. */
-function isClosed(
-  directory: HdfsStatus | undefined,
-  superuser: string,
-  conf: Configuration,
-): boolean {
-  if (!directory) return false;
-
-  const { owner, group, permission, hasAcl } = directory;
-  const supergroup = conf.read(hdfsKeys['dfs.permissions.superusergroup']);
-  const ownerBit = owner === superuser ? 0 : 0o100;
-  const groupBit = group === supergroup && !hasAcl ? 0 : 0o010;
-  return (permission & (ownerBit | groupBit | 0o001)) === 0;
 }
 
 /** Runs a write with the environment and the Kerberos ticket of a login, and judges its exception. */

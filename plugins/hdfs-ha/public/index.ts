@@ -80,8 +80,6 @@ export interface HdfsStatus {
   readonly group: string;
   /** Mode bits, such as `0o644`. */
   readonly permission: number;
-  /** Set if it has an ACL. The group's bits are then the ACL's mask. */
-  readonly hasAcl?: true;
 }
 
 /**
@@ -139,6 +137,5 @@ function writerOf(output: FileOutput): HdfsWriter {
 function statusOf(status: FileStatus, path: string): HdfsStatus {
   const { isDirectory, length, replication, modificationTime, owner, group, permission } = status;
   const name = status.name || nameOf(path);
-  const access = { owner, group, permission, ...(status.hasAcl && { hasAcl: status.hasAcl }) };
-  return { name, isDirectory, length, replication, modificationTime, ...access };
+  return { name, isDirectory, length, replication, modificationTime, owner, group, permission };
 }

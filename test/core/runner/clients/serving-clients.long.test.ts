@@ -153,6 +153,26 @@ test.each([
   (await play({ cluster: { hosts, ...more }, timeline }, { strict: true })).expectPassed();
 });
 
+test.each([
+  ['user:hdfs:rwx', 'is not'],
+  ['user:root:---', 'is not'],
+  ['user:ann:r-x', 'is'],
+  ['group:staff:r-x', 'is'],
+])(
+  'with the ACL entry %s on a root that is closed to others, HDFS %s serving',
+  async (entry, is) => {
+    const cluster = {
+      hosts: { m1: { roles: ['NameNode', 'DataNode'] }, c1: {} },
+      'service-accounts': true,
+    };
+    const timeline = [
+      { host: 'm1', run: `HADOOP_USER_NAME=hdfs hdfs dfs -setfacl -m ${entry},other::--- /` },
+      { expect: is === 'is' ? serving : { not: serving } },
+    ];
+    (await play({ cluster, timeline }, { strict: true })).expectPassed();
+  },
+);
+
 test('a quota on one directory leaves the cluster serving', async () => {
   (await playAfter('hdfs dfs -mkdir /a; hdfs dfsadmin -setQuota 1 /a', serving)).expectPassed();
 });
