@@ -64,8 +64,8 @@ export class Supervisor implements RunObserver {
   private readonly startQueues = new Map<string, Promise<unknown>>();
   /** `daemonKey` -> the times of its restarts. */
   private readonly restartTimesUs = new Map<string, readonly number[]>();
-  /** The units, as `daemonKey`, that `systemctl` or a fault has stopped or is restarting. */
-  private readonly stoppedUnits = new Set<string>();
+  /** The units, by `daemonKey`, that `systemctl` or a fault has stopped or is restarting. */
+  private readonly stoppedUnits = new Map<string, 'stopped' | 'restarting'>();
   /** Unit -> whether it starts at boot, if `systemctl` has changed that. */
   private readonly enabledAtBoot = new Map<string, boolean>();
   /** By `daemonKey`. */
@@ -111,7 +111,9 @@ export class Supervisor implements RunObserver {
     const { timeline } = this.context;
     timeline.on(UNIT_CONTROLLED, (record) => this.onUnitControlled(record));
     timeline.on(EVENT_KIND.started, (record) => {
-      this.stoppedUnits.delete(daemonKey(this.hostOf(record), record.data.program));
+      // A daemon that is started by hand runs outside its stopped unit, so nothing would restart it.
+      const key = daemonKey(this.hostOf(record), record.data.program);
+      if (this.stoppedUnits.get(key) === 'restarting') this.stoppedUnits.delete(key);
     });
     timeline.on(EVENT_KIND.booted, (record) => {
       const host = this.hostOf(record);
@@ -140,7 +142,8 @@ export class Supervisor implements RunObserver {
     const key = daemonKey(this.hostOf(record), String(role));
     if (action === 'enable' || action === 'disable')
       this.enabledAtBoot.set(key, action === 'enable');
-    else if (action !== 'start') this.stoppedUnits.add(key);
+    else if (action === 'start') this.stoppedUnits.delete(key);
+    else this.stoppedUnits.set(key, action === 'stop' ? 'stopped' : 'restarting');
   }
 
   /** Starts the daemons that are down, optionally limited to `roles`. Resolves when all start commands have exited. */
@@ -169,7 +172,7 @@ export class Supervisor implements RunObserver {
 
   /** Keeps a daemon's unit from restarting it until it is started again, as `systemctl stop` does. */
   stopUnit({ host, program }: ProcessView): void {
-    this.stoppedUnits.add(daemonKey({ name: host }, program));
+    this.stoppedUnits.set(daemonKey({ name: host }, program), 'stopped');
   }
 
   /** Starts a daemon again that has exited. */
@@ -299,6 +302,7 @@ export class Supervisor implements RunObserver {
 
   private typeStartCommand(host: HostPlan, role: string, line: string): TypedCommand {
     const { commands, timeline } = this.context;
+    this.stoppedUnits.delete(daemonKey(host, role));
     const command = commands.type(host.name, line, SUPERVISOR_TERMINAL, { isGenerated: true });
     command.gaps.take((gap) => annotateGap(timeline.lane, role, gap));
     return command;

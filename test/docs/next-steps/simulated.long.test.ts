@@ -35,6 +35,22 @@ test.each([
   (await play({ cluster: { extends: 'quorate/zookeeper', systemd }, timeline })).expectPassed();
 });
 
+test.each([
+  [{ host: 'm1', run: 'zkServer.sh start' }, 'gone'],
+  [{ host: 'm1', run: 'systemctl start zookeeper' }, 'running'],
+  [{ heal: 'everything' }, 'running'],
+])('after `stop` and %j, systemd leaves a killed daemon %s', async (start, is) => {
+  const daemon = { process: 'QuorumPeerMain', host: 'm1' };
+  const timeline = [
+    { fault: 'stop', ...daemon },
+    start,
+    { fault: 'kill', ...daemon },
+    { wait: '1m' },
+    { expect: { ...daemon, is } },
+  ];
+  (await play({ cluster: { extends: 'quorate/zookeeper', systemd: {} }, timeline })).expectPassed();
+});
+
 test.each<[claim: string, cluster: string, steps: string[]]>([
   [
     '`znode` sees what a client has just written and deleted',
