@@ -130,12 +130,13 @@ export class HttpServer {
   }
 
   /**
-   * The real daemons and tools switch to HTTPS with the policy, so their requests are no difference. Unlike `curl` and
-   * `wget`, their simulated client names no user agent.
+   * The real daemons and tools switch to HTTPS with the policy, so their requests are no difference. Their simulated
+   * client is known by its headers: it always states a length, and never a user agent.
    */
   private notePlainHttp(request: HttpRequest): void {
     const { daemon, policy } = this.options;
-    if (!policy || !request.headers.has('user-agent')) return;
+    const isHadoop = request.headers.has('content-length') && !request.headers.has('user-agent');
+    if (!policy || isHadoop) return;
     if (policy.conf.get(policy.key)?.trim().toUpperCase() !== 'HTTPS_ONLY') return;
 
     this.sys.caveat({
