@@ -20,6 +20,9 @@ cluster:
       hadoop.http.authentication.type: kerberos
       hadoop.http.authentication.kerberos.principal: HTTP/_HOST@LAB
       hadoop.http.authentication.kerberos.keytab: /etc/security/keytabs/spnego.service.keytab
+    hdfs-site.xml:
+      dfs.http.policy: HTTP_ONLY
+      ignore.secure.ports.for.testing: true # a secure DataNode otherwise needs HTTPS or jsvc
 timeline:
   - as: symptom
     host: c1

@@ -141,7 +141,7 @@ describe.skipIf(lacks)(`real hosts${lacks ? ` (this machine lacks ${lacks})` : '
     const reach = 'timeout 1 bash -c ": >/dev/tcp/b/22"';
     await passes([
       { host: 'b', run: 'echo kept >/root/file; sleep 1000 &' },
-      { fault: 'power-off', host: 'b', as: 'off' },
+      { fault: 'power-off', host: 'b', synced: true, as: 'off' },
       { host: 'a', run: reach, exit: 'nonzero' },
       { heal: 'off' },
       {
@@ -186,7 +186,7 @@ describe.skipIf(lacks)(`real hosts${lacks ? ` (this machine lacks ${lacks})` : '
       { heal: 'whole' },
       { fault: 'disk', host: 'a', is: 'full', dir: '/data', free: '200KiB' },
       { host: 'a', run: `${write('/data/x')} && ${write('/root/x')}` },
-      { fault: 'power-off', host: 'a', as: 'off' },
+      { fault: 'power-off', host: 'a', synced: true, as: 'off' },
       { heal: 'off' },
       { host: 'a', run: write('/data/y'), ...fails },
     ]);
