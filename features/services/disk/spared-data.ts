@@ -1,6 +1,6 @@
 /** Observes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import type { Subject } from '../../../core/rules/judge.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
@@ -35,7 +35,9 @@ export function observeSparedData(
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
-      const files = outsideFiles.get(host)?.filter((file) => mayHoldData(file, sinceEpochMs)) ?? [];
+      const files = (outsideFiles.get(host) ?? []).filter(
+        (file) => !isMarkerOfOtherHost(file, host, launches) && mayHoldData(file, sinceEpochMs),
+      );
       const paths = files.map(({ path }) => displayName(path, earlier)).sort();
       observe({ kind: 'files-spared', host, paths, isInContainer: false }, subject);
     } else if (isFencing) {
@@ -77,6 +79,23 @@ function unsyncedPowerFailures({
   });
 
   return [...ofFaults, ...ofFencing];
+}
+
+/**
+ * All hosts share the working directory. An empty file there is not this host's data if only the commands of other hosts
+ * name it, as in `touch begun`.
+ */
+function isMarkerOfOtherHost(
+  { path, status, isHarmlessIfUnread }: OutsideFile,
+  host: string,
+  launches: readonly MemberLaunch[],
+): boolean {
+  if (status.size > 0 || !isHarmlessIfUnread) return false;
+
+  const naming = launches.filter(({ launch: { command, args, cwd } }) =>
+    [...command.split(/[\s<>;'"]+/), ...args].some((word) => resolve(cwd, word) === path),
+  );
+  return naming.length > 0 && naming.every((launch) => launch.host !== host);
 }
 
 /** The path of a scratch directory differs in each run, so a file in it gets its relative name. */

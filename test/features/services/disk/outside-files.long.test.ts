@@ -34,6 +34,7 @@ async function isDoubted(service: Service, isolated = false): Promise<boolean> {
     sleep 1000`;
   const programs = {
     Member: { ...IDLE, command: script, files: { 'my.conf': 'a' }, 'write-files': 'once' },
+    Mark: { command: `touch ${directory}/begun` },
     Write: { command: 'cd ${{ data }}; touch go; until [ -e done ]; do sleep 0.05; done' },
   };
   const cluster = {
@@ -72,6 +73,7 @@ describe.skipIf(lacksDisks)('a power failure', () => {
       'a journal that the restart removes',
       { start: 'cd $place; rm -f a.log', write: 'echo a >a.log' },
     ],
+    ['an empty file', { start: 'cd $place', write: 'touch voted' }],
     ['a path that the command names', { start: 'cat NAMED/db', write: 'echo a >NAMED/db' }],
     ['a rewritten configuration', { start: '', write: 'echo b >${{ dir }}/my.conf' }],
     [
@@ -88,6 +90,10 @@ describe.skipIf(lacksDisks)('a power failure', () => {
 
   test.each<[string, Service]>([
     ['an open log with any name', { start: 'exec 3>>$place/messages', write: 'echo a >&3' }],
+    [
+      'an empty file of another host',
+      { start: 'cd $place', write: '', faults: [{ host: 'c1', run: 'Mark' }, POWER_OFF] },
+    ],
     ['a closed log', { start: 'cd $place', write: 'echo a >>messages' }],
     [
       'a pid file and a lock',
