@@ -7,6 +7,7 @@ import { mapValues, omit } from '../base/util/records.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import { formatDurationRange } from '../plugin/values/duration.ts';
+import type { LoadedCluster } from './cluster-loader.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { UptimeSetting } from './uptime.ts';
 
@@ -43,6 +44,11 @@ export function withoutDefaultRestartTimes(cluster: ClusterModel): ClusterModel 
   const { restartTimes = {}, defaultRestartTimes, ...rest } = cluster;
   const stated = omit(restartTimes, Object.keys(defaultRestartTimes));
   return { ...rest, ...(Object.keys(stated).length > 0 && { restartTimes: stated }) };
+}
+
+export function withStatedTiming(cluster: LoadedCluster): LoadedCluster {
+  const model = withoutDefaultRestartTimes(cluster.model);
+  return model === cluster.model ? cluster : { ...cluster, model };
 }
 
 /** The value of `restart-times` that states the cluster's default ranges. Undefined if it has none. */

@@ -4,7 +4,7 @@ import { msg } from '../base/errors/message.ts';
 import { collectInto, problem } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../plugin/values/source.ts';
 import { ClusterLoader, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
-import { withoutDefaultRestartTimes } from './default-timing.ts';
+import { withStatedTiming } from './default-timing.ts';
 import { cellTitle, matrixAxisValues, mergeProblems, readMatrix } from './expand/matrix.ts';
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
@@ -122,11 +122,6 @@ function lastTimelineLine({ entries }: MapNode, text: string): number {
   const nextKeyLine = entries[timelineIndex + 1]?.keyAt.line;
   if (nextKeyLine === undefined) return text.trimEnd().split('\n').length;
   return Math.max(entries[timelineIndex]?.keyAt.line ?? 1, nextKeyLine - 1);
-}
-
-function withStatedTiming(cluster: LoadedCluster): LoadedCluster {
-  const model = withoutDefaultRestartTimes(cluster.model);
-  return model === cluster.model ? cluster : { ...cluster, model };
 }
 
 /** Returns a loader that loads a cluster once for all matrix cells, but reports its problems to every cell. */

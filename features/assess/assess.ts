@@ -431,6 +431,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     passed: status === 'pass',
     interrupted,
     ...reportedOptions(options),
+    ...(target.cluster.model.defaultRestartTimes && { hasDefaultRestartTimes: true }),
     ...observed,
     findings,
     ...(causes && { causes: withConfirmations(causes, fixes) }),

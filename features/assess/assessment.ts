@@ -32,6 +32,8 @@ export interface Assessment extends DetectedCluster {
   readonly seed: number;
   /** The range of the uptimes before a fault. Older reports lack it, and their runs had no uptime. */
   readonly uptime?: { readonly minMs: number; readonly maxMs: number };
+  /** Set if the runs had the default restart times, which those of reports up to 0.1.10 did not. */
+  readonly hasDefaultRestartTimes?: true;
   /** The longest outage that is allowed. */
   readonly limitMs: number;
   /** The limits that single services have in place of `limitMs`. */

@@ -25,7 +25,7 @@ import type { NameFilter } from '../../selection/filters.ts';
 import { readSourceArgument } from '../../source-argument.ts';
 import type { OutOfScope } from './objections.ts';
 import type { StoredReport } from './old-report.ts';
-import { readOldReport, uptimeOfReport } from './old-report.ts';
+import { readOldReport, uptimeOfReport, withRestartTimesOfReport } from './old-report.ts';
 import { changesUnstarted, mayNeedUnstarted, refersToUnstarted } from './unstarted.ts';
 
 /** Durations are in microseconds. */
@@ -90,7 +90,7 @@ export async function readInput(
 
   requireSessions(target.cluster, flags.session);
   if (against === undefined) return { target };
-  if (oldReport) return { target, oldReport };
+  if (oldReport) return { target: withRestartTimesOfReport(target, oldReport), oldReport };
 
   const oldFiles = await readOld(against, !needsWhole);
   if ('problems' in oldFiles) return oldFiles;

@@ -6,6 +6,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { readText } from '../../../core/base/input/text.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import { type DurationRange, formatDuration } from '../../../core/plugin/values/duration.ts';
+import { withStatedTiming } from '../../../core/scenario/default-timing.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import type { AssessOptions } from '../../../features/assess/assess.ts';
@@ -14,6 +15,7 @@ import type { AssessmentComparison } from '../../../features/assess/comparison/a
 import { waitBeyond } from '../../../features/assess/comparison/policy.ts';
 import { upgradeSchema } from '../../../features/assess/upgrade/index.ts';
 import { limitOf } from '../../../features/trials/limits.ts';
+import type { UserCluster } from '../../../features/trials/target.ts';
 
 /** The file's content, from which the published schema is generated. */
 export interface StoredReport extends Assessment {
@@ -58,6 +60,13 @@ export function readOldReport(path: string): StoredReport | undefined {
 /** New runs use the old report's uptimes, or rows would differ without a change. */
 export function uptimeOfReport({ uptime }: StoredReport): DurationRange | undefined {
   return uptime && { min: Math.round(uptime.minMs * 1_000), max: Math.round(uptime.maxMs * 1_000) };
+}
+
+/** Likewise, they get the default restart times only if the old report's runs had them. */
+export function withRestartTimesOfReport(target: UserCluster, report: StoredReport): UserCluster {
+  return report.hasDefaultRestartTimes
+    ? target
+    : { ...target, cluster: withStatedTiming(target.cluster) };
 }
 
 /** Returns notes on why the comparison may mislead. @throws QuorateError assess/bad-old-report */
