@@ -7,7 +7,6 @@ import { mapValues, omit } from '../base/util/records.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import { formatDurationRange } from '../plugin/values/duration.ts';
-import type { LoadedCluster } from './cluster-loader.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { UptimeSetting } from './uptime.ts';
 
@@ -46,7 +45,7 @@ export function withoutDefaultRestartTimes(cluster: ClusterModel): ClusterModel 
   return { ...rest, ...(Object.keys(stated).length > 0 && { restartTimes: stated }) };
 }
 
-export function withStatedTiming(cluster: LoadedCluster): LoadedCluster {
+export function withStatedTiming<T extends { readonly model: ClusterModel }>(cluster: T): T {
   const model = withoutDefaultRestartTimes(cluster.model);
   return model === cluster.model ? cluster : { ...cluster, model };
 }
