@@ -92,7 +92,7 @@ test('a cluster is not whole while a replaced leader still claims to lead', asyn
 describe('systemd', () => {
   const ENDS = `
   - { fault: kill, process: QuorumPeerMain, host: m1 }
-  - { fault: stop, process: QuorumPeerMain, host: m2 }
+  - { host: m2, run: pkill -f QuorumPeerMain }
   - { fault: power-off, host: m3, for: 1s }
   - { wait: 20s }
   - { expect: { cluster: whole } }`;
