@@ -25,7 +25,7 @@ const FILES = {
   'vacuous.yaml': matrixOf('m2, m3'),
   'job.yaml': 'cluster: { hosts: [m1] }\ntimeline: [{ host: m1, run: "(sleep 90; reboot) &" }]\n',
   'harmless-job.yaml':
-    'cluster: { hosts: [m1] }\ntimeline: [{ host: m1, run: "(sleep 90; true) &" }]\nwithout: [check/no-checks]\n',
+    'cluster: { hosts: [m1] }\ntimeline: [{ host: m1, run: "(sleep 90; true) &" }]\nwithout: { warning: check/no-checks, because: only the job matters }\n',
   'cut.yaml':
     'cluster: { hosts: [m1] }\ntimeline:\n  - { host: m1, run: "true" }\n  - { host: m1, run: "false" }\n',
   'never.yaml':
