@@ -15,7 +15,7 @@ export function describeDecisiveSettings({
   notes.push(msg`[tuning-helps] this run passes if the cluster has ${settings}`);
   if (helpfulTuning.some((setting) => 'unreachable' in setting))
     notes.push(
-      msg`[neighbour-is-a-fact] \`unreachable\` is no property, but a fact about your network: set it only if a connection to a powered-off host fails there with "No route to host"`,
+      msg`[neighbour-is-a-fact] \`unreachable\` describes your network, and is not a Hadoop property. Set it only if a connection to a powered-off host fails there with "No route to host"`,
     );
   return notes;
 }
