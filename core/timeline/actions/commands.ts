@@ -69,6 +69,7 @@ export interface CommandOptions {
   readonly place?: TypedLine['place'];
   /** Whether Quorate wrote the command. */
   readonly isGenerated?: boolean;
+  readonly isInBuiltInStage?: boolean;
   /** The id of a command that this one repeats, in the directory in which that one began. */
   readonly repeats?: number;
 }
@@ -166,6 +167,7 @@ export class Commands {
       ...(place && { isInBranch: true as const, place }),
       ...(options.repeats && { repeats: options.repeats }),
       ...(options.isGenerated && { isGenerated: true as const }),
+      ...(options.isInBuiltInStage && { isInBuiltInStage: true as const }),
     };
     this.timeline.send(host, { verb: 'type', ...line });
     return this.track({ id, host, terminal, text });

@@ -135,7 +135,9 @@ export function fillCommand({ context, step, scope }: RunningStep<'run'>) {
   const stdin = step.stdin && fill(step.stdin);
   // A step that Quorate has generated is in no file, so its source span is empty.
   const isGenerated = step.at.length === 0;
-  return { text: fill(step.text).trimEnd(), options: { stdin, env, dir: step.dir, isGenerated } };
+  const isInBuiltInStage = isGenerated && scope.setup;
+  const options = { stdin, env, dir: step.dir, isGenerated, isInBuiltInStage };
+  return { text: fill(step.text).trimEnd(), options };
 }
 
 /** Builds the failure for a program that waits for input in the default terminal, where no step can type. */

@@ -175,7 +175,7 @@ export class QuorumPeer {
     const { db, epochs } = this;
     const persistEpochs = () => epochs.persist(unlessFailed(next));
     const writeFirstSnapshot = () =>
-      db.isNew ? db.writeSnapshot(unlessFailed(persistEpochs)) : persistEpochs();
+      db.isNew ? db.writeFirstSnapshot(unlessFailed(persistEpochs)) : persistEpochs();
     this.exitOnDiskError(() => db.log.syncExisting(unlessFailed(writeFirstSnapshot)));
   }
 

@@ -252,8 +252,8 @@ export class Database {
   }
 
   /**
-   * Writes a snapshot, which is durable when `done` runs. This deliberately differs from ZooKeeper, which
-   * skips the fsync for most snapshots and can lose them in a power cut.
+   * Writes a snapshot, which is durable when `done` runs. ZooKeeper skips the fsync for most snapshots, but if it
+   * loses one, it reaches the same state from an older one and the log.
    */
   takeSnapshot(done: (error?: SystemError) => void): void {
     const startedMs = this.sys.clock.monotonic();
@@ -268,8 +268,23 @@ export class Database {
     return `${this.snapshotDirectory}/${zxidFileName(SNAPSHOT_PREFIX, this.lastZxid)}`;
   }
 
-  /** Like {@link takeSnapshot}, but for a new database and without metrics. */
-  writeSnapshot(done: (error?: SystemError) => void): void {
+  /**
+   * Writes the snapshot of a new database, which ZooKeeper does not sync. After a power cut within the write-back
+   * time, a follower has a log and an empty snapshot, and refuses to start. A leader or a standalone server soon
+   * overwrites the file, which makes ext4 flush it.
+   */
+  writeFirstSnapshot(done: (error?: SystemError) => void): void {
+    // A built-in stage stands for a server that first started long ago.
+    if (this.sys.requestExtraSync?.() !== false) {
+      this.writeSnapshot(done);
+      return;
+    }
+
+    this.sys.disk.write(this.nextSnapshotPath, encodeSnapshotFile(this), { isDelayed: true });
+    done();
+  }
+
+  private writeSnapshot(done: (error?: SystemError) => void): void {
     const path = this.nextSnapshotPath;
     const temporary = `${path}.tmp${this.snapshotsWritten++}`;
     replaceFile(this.sys.disk, path, encodeSnapshotFile(this), done, temporary);

@@ -24,6 +24,7 @@ export type HostCommand =
       /** Set in a parallel branch, where other commands may overlap with this one. */
       readonly isInBranch?: true;
       readonly isGenerated?: true;
+      readonly isInBuiltInStage?: true;
       /** The id of an earlier line, in whose first directory this one runs. */
       readonly repeats?: number;
       readonly place?: NonNullable<TypedLine['place']>;

@@ -11,6 +11,8 @@ export interface LaunchContext {
   readonly gapOwner?: GapOwner;
   /** Whether Quorate wrote the command, as for a start stage or a systemd unit. */
   readonly isGenerated?: boolean;
+  /** Whether Quorate wrote the command, and it sets the cluster up before the timeline. */
+  readonly isInBuiltInStage?: boolean;
   /** The variables that the scenario has set, as opposed to those with which the host starts every shell. */
   readonly variables: ReadonlySet<string>;
   /** Whether the step has a `dir`. */

@@ -277,7 +277,8 @@ export class ProcessSystem implements System {
 
   requestExtraSync(): boolean {
     this.guard('requestExtraSync');
-    return this.process.launchContext.isGenerated === true && !this.machine.options.disk.isolated;
+    const { isInBuiltInStage = false } = this.process.launchContext;
+    return isInBuiltInStage && !this.machine.options.disk.isolated;
   }
 
   reportDeletion(store: string, path: string): void {

@@ -33,6 +33,7 @@ export class HostTerminal implements ShellTerminal {
   private lastInputId = 0;
   /** The ids of the lines that Quorate wrote. */
   private readonly generatedLineIds = new Set<number>();
+  private readonly stageLineIds = new Set<number>();
   /** Where the shell was when each line was typed. */
   private readonly directoriesByLine = new Map<number, string | undefined>();
   private lastScreenLine = '';
@@ -66,6 +67,7 @@ export class HostTerminal implements ShellTerminal {
     owner.directoriesByLine.set(id, owner.shell?.workingDirectory?.());
 
     if (line.isGenerated) this.generatedLineIds.add(id);
+    if (line.isInBuiltInStage) this.stageLineIds.add(id);
     this.queuedLines.push({
       id,
       text,
@@ -132,8 +134,12 @@ export class HostTerminal implements ShellTerminal {
       typed: (line, prompt, text, pid = process.pid) => {
         (this.machine.table.living.get(pid) ?? process).enterSyscall('write');
         this.lastInputId = line.id;
-        const isGenerated = this.generatedLineIds.has(line.id);
-        process.launchContext = { ...process.launchContext, command: line.id, isGenerated };
+        process.launchContext = {
+          ...process.launchContext,
+          command: line.id,
+          isGenerated: this.generatedLineIds.has(line.id),
+          isInBuiltInStage: this.stageLineIds.has(line.id),
+        };
         this.emitOutput({ stream: 'typed', text, prompt });
         this.lastScreenLine = '';
       },
