@@ -207,6 +207,7 @@ export {
   inputIdentityOf,
   isReplacedProcess,
   launchContextOf,
+  processIdentityOf,
   reportGap,
   reportMissingRemotely,
   reportRejection,

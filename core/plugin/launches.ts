@@ -44,6 +44,11 @@ export function inputIdentityOf(sys: System): object {
   return (sys as ProcessSystem).streams.stdin;
 }
 
+/** Returns the same object for as long as the process lives, whichever process of its host asks. */
+export function processIdentityOf(sys: System, pid: number): object | undefined {
+  return (sys as ProcessSystem).machine.table.living.get(pid);
+}
+
 /** Ends the process as if it had no handler for the signal, so that its parent sees the cause. */
 export function dieOfSignal(sys: System, signal: Signal): void {
   (sys as ProcessSystem).process.handlers.delete(signal);

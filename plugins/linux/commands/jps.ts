@@ -4,6 +4,7 @@ import type { ProcessInfo } from '../../../core/plugin/internal.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { isJava, type JavaCommand, javaCommandOf, sortedProcesses } from '../lib/process-table.ts';
+import { markFoundAsJvms } from '../lib/signals.ts';
 
 const JPS_CLASS = 'jdk.jcmd/sun.tools.jps.Jps';
 const CLASS_PATH_OPTIONS = ['-cp', '-classpath'];
@@ -21,6 +22,7 @@ export const jps = command({
     const processes = sortedProcesses(sys).filter(
       (info) => isJava(info) && (info.user === sys.user || sys.user === 'root'),
     );
+    markFoundAsJvms(sys, processes);
 
     for (const process of processes) {
       const { pid } = process;

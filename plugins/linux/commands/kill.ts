@@ -6,6 +6,7 @@ import { failureOf, NotModelled, UsageError } from '../lib/errors.ts';
 import { parseOptions } from '../lib/options.ts';
 import { commandName, sortedProcesses } from '../lib/process-table.ts';
 import {
+  markFoundAsJvms,
   noteSharedPid,
   parseSignal,
   SIGNAL_OPTION,
@@ -93,6 +94,7 @@ export const pidof = command({
       return 1;
     }
     const shown = options.has('s') ? found.slice(0, 1) : found;
+    markFoundAsJvms(sys, shown);
     sys.print(shown.map(({ pid }) => pid).join(' '));
     return 0;
   },

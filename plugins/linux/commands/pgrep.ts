@@ -16,7 +16,7 @@ import {
   listedItems,
   sortedProcesses,
 } from '../lib/process-table.ts';
-import { parseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
+import { markFoundAsJvms, parseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
 
 const USAGE_CODE = 2;
 
@@ -40,6 +40,8 @@ export const pgrep = command({
   },
   main(sys, options) {
     const found = searchProcesses(sys, 'pgrep', options);
+    markFoundAsJvms(sys, found);
+
     const entries = found.map((info) => entryOf(info, options));
     if (options.has('c')) sys.print(String(found.length));
     else if (found.length > 0) sys.print(entries.join(options.value('d') ?? '\n'));

@@ -5,6 +5,8 @@ import {
   changeLaunchContext,
   launchContextOf,
   msg,
+  type ProcessInfo,
+  processIdentityOf,
   type Signal,
 } from '../../../core/plugin/internal.ts';
 import { commandLines } from './process-table.ts';
@@ -43,9 +45,17 @@ export function sendSignal(sys: System, pid: number, choice: ParsedSignal): void
     throw new SystemError('ESRCH', `${pid}`);
 }
 
+const foundAsJvms = new WeakSet<object>();
+
+/** Records that `jps`, `pgrep` or `pidof` has printed these pids. For a script with a JVM, they find the JVM. */
+export function markFoundAsJvms(sys: System, found: readonly ProcessInfo[]): void {
+  for (const { pid } of found) foundAsJvms.add(processIdentityOf(sys, pid) ?? {});
+}
+
 /**
- * A script and its JVM share a pid here, so `kill` cannot tell which of them is meant.
- * @param isJob whether the calling shell has started the script. Other pids come from `pgrep` or `jps`, which find the JVM
+ * A script and its JVM share a pid here, so `kill` cannot tell which of them is meant. The run is UNKNOWN unless the
+ * pid is known to stand for the JVM.
+ * @param isJob whether the calling shell has started the script
  */
 export function noteSharedPid(sys: System, pid: number, choice: ParsedSignal, isJob = false): void {
   const target = 'signal' in choice && sys.processes().find((info) => info.pid === pid);
@@ -54,7 +64,7 @@ export function noteSharedPid(sys: System, pid: number, choice: ParsedSignal, is
   sys.caveat({
     notModelled: msg`[separate-jvm] The separate JVM of ${target.program}`,
     what: msg`[signal-misses-jvm] on a real host, a signal to the script's pid, such as $!, does not reach it; use pkill -f with its main class`,
-    isMinor: !isJob,
+    isMinor: !isJob && foundAsJvms.has(processIdentityOf(sys, pid) ?? {}),
   });
 }
 
