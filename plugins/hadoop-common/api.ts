@@ -66,6 +66,7 @@ export { HttpUpload } from './http/http-upload.ts';
 export { jmxPage } from './http/jmx.ts';
 export * from './http/metrics.ts';
 export { refusalOfRequestor } from './http/requestor.ts';
+export { TLS_SETTINGS, type TlsSettings } from './http/tls-ports.ts';
 export { addDefaultPages, addHomePage, addMonitoringPages } from './http/web-app.ts';
 export * from './http/web-keytab.ts';
 export {

@@ -1,7 +1,7 @@
 /** How an operator restarts the JobHistoryServer. */
 
 import { type Procedure, sh } from '../../core/plugin/index.ts';
-import { hadoopDaemon, plannedPort, settingsIn } from '../hadoop-common/api.ts';
+import { hadoopDaemon, plannedPort, settingsIn, TLS_SETTINGS } from '../hadoop-common/api.ts';
 import { readsBack } from '../hdfs-ha/api.ts';
 import { HISTORY_SERVER_FILES, mapredKeys } from './keys.ts';
 
@@ -13,7 +13,7 @@ const historyServer: Procedure = {
       host,
       name: host.name,
       policy: 'mapreduce.jobhistory.http.policy',
-      ports: { http: 19888, https: 19890 },
+      ports: { http: 19888, https: TLS_SETTINGS.JobHistoryServer.port },
       keysOf: (scheme) => [
         `mapreduce.jobhistory.webapp.${scheme === 'https' ? 'https.' : ''}address`,
       ],

@@ -31,6 +31,7 @@ import {
   plannedPort,
   refuseKeys,
   settingsIn,
+  TLS_SETTINGS,
   withTicket,
 } from '../hadoop-common/api.ts';
 import { isSecured, readsBack } from '../hdfs-ha/api.ts';
@@ -57,7 +58,7 @@ const managerReads = settingsIn(RESOURCEMANAGER_FILES, ...OTHER_FILES, QUEUES);
 
 const manager: Procedure = {
   ...hadoopDaemon('yarn', 'resourcemanager'),
-  ...readsYarnKeysBack(MANAGER, { http: 8088, https: 8090 }),
+  ...readsYarnKeysBack(MANAGER, { http: 8088, https: TLS_SETTINGS.ResourceManager.port }),
   judges: judgeHadoopChange,
   reliesOn: {
     step: [
@@ -148,7 +149,7 @@ const manager: Procedure = {
 
 const node: Procedure = {
   ...hadoopDaemon('yarn', 'nodemanager'),
-  ...readsYarnKeysBack(NODE, { http: 8042, https: 8044 }),
+  ...readsYarnKeysBack(NODE, { http: 8042, https: TLS_SETTINGS.NodeManager.port }),
   reads: settingsIn(YARN_FILES, ...OTHER_FILES),
   reliesOn: { members: ['yarn.resourcemanager.configuration.provider-class'] },
   isMemberList: (setting, host) => isHostList(setting, host, [INCLUDE, EXCLUDE]),

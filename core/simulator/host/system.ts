@@ -295,6 +295,8 @@ export interface ListenOptions {
   readonly address?: string;
   /** The maximum number of connections waiting to be accepted. Default: 50, as in Java. */
   readonly backlog?: number;
+  /** If true, `sockets` and `holders` omit the port. For one that the real software does not open. */
+  readonly isUnlisted?: boolean;
 }
 
 export interface SocketConnectOptions {
@@ -646,7 +648,7 @@ export interface System {
   reportOptionalSync?(sync: OptionalSync): void;
   /**
    * Asks whether the program may sync a file that it has just written, although the real software does not. It may
-   * if Quorate has started it, as in a built-in stage, unless the disk is isolated. This call does not change the trace.
+   * if a built-in stage has started it, unless the disk is isolated. This call does not change the trace.
    */
   requestExtraSync?(): boolean;
   /**

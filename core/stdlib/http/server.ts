@@ -34,6 +34,10 @@ export interface HttpServerOptions {
   readonly port: number;
   /** The address to bind to. Defaults to `0.0.0.0`. */
   readonly address?: string | undefined;
+  /** If true, lists of the host's sockets omit the port. */
+  readonly isUnlisted?: boolean;
+  /** Called when a client closes its connection before a whole request, as a test of the port does. */
+  readonly onProbe?: () => void;
   /** The value of the `Server` response header. */
   readonly name?: string;
   /** If unset, a connection closes after one response. `label` and `key` name the time-out in failure reports. */
@@ -66,9 +70,9 @@ const NO_BYTES = new Uint8Array(0);
 
 /** @throws SystemError if the port cannot be opened */
 export function serveHttp(sys: System, options: HttpServerOptions, handler: HttpHandler): Listener {
-  const { port, address = '0.0.0.0' } = options;
+  const { port, address = '0.0.0.0', isUnlisted = false } = options;
   const accept = (connection: Connection) => serveConnection(sys, connection, options, handler);
-  return sys.net.listen(port, accept, address === '0.0.0.0' ? {} : { address });
+  return sys.net.listen(port, accept, { isUnlisted, ...(address !== '0.0.0.0' && { address }) });
 }
 
 function serveConnection(
@@ -89,6 +93,7 @@ function serveConnection(
   let received = 0;
   let idle: Timer | undefined;
   let isOver = false;
+  let hasRequest = false;
   const end = () => {
     isOver = true;
     idle?.cancel();
@@ -116,6 +121,7 @@ function serveConnection(
     const request = requestOf(message, connection.remote.address);
     if (!request) return send(badMessage(400, 'No URI'));
 
+    hasRequest = true;
     let response: ReturnType<HttpHandler>;
     try {
       response = handler(request);
@@ -127,7 +133,10 @@ function serveConnection(
     else send(response);
   };
 
-  connection.onEnd = end;
+  connection.onEnd = () => {
+    if (!hasRequest) options.onProbe?.();
+    end();
+  };
   connection.onError = () => idle?.cancel();
   connection.onData = (bytes) => {
     waitForMore();

@@ -1,6 +1,11 @@
 /** `HttpServer2`: a daemon's web server, which serves fsimages, edit logs and web pages. */
 
-import { type Listener, type System, SystemError } from '../../../core/plugin/index.ts';
+import {
+  type Connection,
+  type Listener,
+  type System,
+  SystemError,
+} from '../../../core/plugin/index.ts';
 import { msg, recordRefusal } from '../../../core/plugin/internal.ts';
 import {
   type HttpHandler,
@@ -10,10 +15,10 @@ import {
   urlDecoded,
 } from '../../../core/stdlib/http/index.ts';
 import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
-import type { Configuration } from '../conf/configuration.ts';
 import { boundTo } from '../ipc/net-utils.ts';
 import { type AbsentRoutes, ignoredParameters, refusedRoute } from './absent-routes.ts';
 import { hasValidTicket } from './requestor.ts';
+import { policyOf, type TlsPolicy, tlsPortOf } from './tls-ports.ts';
 
 export type { HttpHandler, HttpRequest, HttpResponse };
 
@@ -32,8 +37,7 @@ interface ServerOptions {
   readonly absent?: AbsentRoutes;
   /** The keytab of the authentication filter, if the real server asks for tickets. */
   readonly keytab?: string | undefined;
-  /** The property that says whether the real server uses TLS. */
-  readonly policy?: { readonly conf: Configuration; readonly key: string };
+  readonly policy?: TlsPolicy;
 }
 
 export const ALL_METHODS = ['GET', 'PUT', 'POST', 'DELETE'];
@@ -59,8 +63,8 @@ export function refusalPage(
 export class HttpServer {
   private readonly handlers = new Map<string, Route>();
   private others: Route = { handler: () => ({ status: 404 }), methods: ['GET'] };
-  private listener: Listener | undefined;
-  private extraListener: Listener | undefined;
+  /** The first one has the usual port. */
+  private listeners: Listener[] = [];
 
   constructor(
     private readonly sys: System,
@@ -79,21 +83,33 @@ export class HttpServer {
 
   /** The port that the server listens on. */
   get port(): number {
-    return this.listener?.port ?? this.options.port;
+    return this.listeners[0]?.port ?? this.options.port;
   }
 
   /** @throws JavaException BindException, with the message that Jetty gives it */
   start(): void {
-    const { port, extraPort } = this.options;
-    this.listener = this.listen(port);
-    if (extraPort !== undefined) this.extraListener = this.listen(extraPort);
+    const { sys } = this;
+    const { port, extraPort, policy } = this.options;
+
+    const isUnlisted = this.isTlsOnly;
+    const onProbe = () => this.notePlainHttp();
+    for (const plainPort of extraPort === undefined ? [port] : [port, extraPort]) {
+      this.listen(plainPort, (address) => {
+        const options = { port: plainPort, address, onError: serverError, isUnlisted, onProbe };
+        return serveHttp(sys, options, (request) => this.serve(request));
+      });
+    }
+
+    if (!policy || !policyOf(policy).includes('HTTPS')) return;
+    const tlsPort = tlsPortOf(sys, policy);
+    const accept = (connection: Connection) => this.acceptTls(connection);
+    this.listen(tlsPort, () => sys.net.listen(tlsPort, accept));
   }
 
-  private listen(port: number): Listener {
+  private listen(port: number, open: (address: string | undefined) => Listener): void {
     const bind = boundTo(this.options.bind);
     try {
-      const options = { port, address: bind, onError: serverError };
-      return serveHttp(this.sys, options, (request) => this.serve(request));
+      this.listeners.push(open(bind));
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       throw new JavaException(JAVA.bind, `Port in use: ${bind ?? '0.0.0.0'}:${port}`);
@@ -101,10 +117,29 @@ export class HttpServer {
   }
 
   stop(): void {
-    this.listener?.close();
-    this.listener = undefined;
-    this.extraListener?.close();
-    this.extraListener = undefined;
+    for (const listener of this.listeners) listener.close();
+    this.listeners = [];
+  }
+
+  /**
+   * If true, the real server leaves the port for plain HTTP closed. It is open here, since the simulated daemons and
+   * tools know no TLS. So it is missing from lists of sockets, and any other use of it makes the run UNKNOWN.
+   */
+  private get isTlsOnly(): boolean {
+    const { policy } = this.options;
+    return policy !== undefined && policyOf(policy) === 'HTTPS_ONLY';
+  }
+
+  /** The port answers a probe, but no request. */
+  private acceptTls(connection: Connection): void {
+    connection.onEnd = () => connection.close();
+    connection.onData = () => {
+      this.sys.caveat({
+        notModelled: `TLS (${this.options.daemon})`,
+        what: msg`[https-port-is-silent] the simulated server closes a connection to its HTTPS port at the first data`,
+      });
+      connection.close();
+    };
   }
 
   private routeOf(path: string): Route {
@@ -129,19 +164,13 @@ export class HttpServer {
     });
   }
 
-  /**
-   * The real daemons and tools switch to HTTPS with the policy, so their requests are no difference. Their simulated
-   * client is known by its headers: it always states a length, and never a user agent.
-   */
-  private notePlainHttp(request: HttpRequest): void {
+  private notePlainHttp(): void {
     const { daemon, policy } = this.options;
-    const isHadoop = request.headers.has('content-length') && !request.headers.has('user-agent');
-    if (!policy || isHadoop) return;
-    if (policy.conf.get(policy.key)?.trim().toUpperCase() !== 'HTTPS_ONLY') return;
+    if (!policy || !this.isTlsOnly) return;
 
     this.sys.caveat({
       notModelled: `TLS (${daemon})`,
-      what: msg`[page-needs-https] under ${policy.key}=HTTPS_ONLY, the real server does not answer a plain HTTP request`,
+      what: msg`[page-needs-https] under ${policy.policyKey}=HTTPS_ONLY, the real server's port for plain HTTP is closed`,
     });
   }
 
@@ -157,7 +186,7 @@ export class HttpServer {
     const refused = refusedRoute(absent, method, path);
     if (refused !== undefined) return refusalPage(sys, daemon, refused);
 
-    this.notePlainHttp(request);
+    if (!isFromHadoop(request)) this.notePlainHttp();
     this.noteMissingTicket(request);
     for (const name of ignoredParameters(absent, path)) {
       if (!request.query.has(name)) continue;
@@ -174,6 +203,11 @@ export class HttpServer {
     const isRest = path.startsWith('/ws/') && ALL_METHODS.includes(method);
     return isRest ? REST_ERROR : refusalPage(sys, daemon, `${method} ${path}`);
   }
+}
+
+/** The simulated client of Hadoop's daemons and tools always states a length, and never a user agent. */
+function isFromHadoop({ headers }: HttpRequest): boolean {
+  return headers.has('content-length') && !headers.has('user-agent');
 }
 
 function serverError(error: unknown): HttpResponse {

@@ -18,6 +18,7 @@ import {
   RpcServer,
   rpcActivity,
   socketAddressText,
+  TLS_SETTINGS,
   userOf,
   VERSION,
   withJavaIo,
@@ -145,7 +146,7 @@ function startHttpServer(datanode: DataNode, rpcBean: () => Bean): void {
     keytab,
     daemon: 'DataNode',
     absent: ABSENT_ROUTES.DataNode,
-    policy: { conf, key: 'dfs.http.policy' },
+    policy: { ...TLS_SETTINGS.DataNode, policyKey: 'dfs.http.policy', conf },
   });
 
   const startedMs = sys.clock.wall();

@@ -8,35 +8,41 @@ import {
   sh,
 } from '../../../core/plugin/index.ts';
 import type { Prerequisite, ShellLine } from '../../../core/plugin/internal.ts';
-import { hostsWith, isBeforeHadoop3, plannedKeys, webAddress } from '../../hadoop-common/api.ts';
+import {
+  hostsWith,
+  isBeforeHadoop3,
+  plannedKeys,
+  TLS_SETTINGS,
+  type TlsSettings,
+  webAddress,
+} from '../../hadoop-common/api.ts';
 import { HDFS_FILES } from '../keys/index.ts';
 import { superuserOf } from '../placement.ts';
 import { isSecured } from '../planned-superuser.ts';
 import { asAdmin } from './admin.ts';
 
 const POLICY = 'dfs.http.policy';
-const pages = (
-  role: string,
-  [http, https]: Pair,
-  [formerHttp, formerHttps]: Pair = [http, https],
-) => ({
-  role,
-  policy: POLICY,
-  ports: { http, https },
-  formerPorts: { http: formerHttp, https: formerHttps },
-});
+
+function pages(role: keyof typeof TLS_SETTINGS, http: number, formerHttp = http) {
+  const { port, formerPort = port }: TlsSettings = TLS_SETTINGS[role];
+  return {
+    role,
+    policy: POLICY,
+    ports: { http, https: port },
+    formerPorts: { http: formerHttp, https: formerPort },
+  };
+}
 
 /** Simulated daemons have the ports of Hadoop 3, and never use TLS. */
 export const PAGES = {
-  NameNode: pages('NameNode', [9870, 9871], [50070, 50470]),
-  SecondaryNameNode: pages('SecondaryNameNode', [9868, 9869], [50090, 50091]),
-  DataNode: pages('DataNode', [9864, 9865], [50075, 50475]),
-  JournalNode: pages('JournalNode', [8480, 8481]),
+  NameNode: pages('NameNode', 9870, 50070),
+  SecondaryNameNode: pages('SecondaryNameNode', 9868, 50090),
+  DataNode: pages('DataNode', 9864, 50075),
+  JournalNode: pages('JournalNode', 8480),
 };
 
 export const SITE_FILES = ['hdfs-site.xml', 'core-site.xml'];
 
-type Pair = readonly [http: number, https: number];
 type Ports = Readonly<Record<'http' | 'https', number>>;
 
 export interface WebServer {

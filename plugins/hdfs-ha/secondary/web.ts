@@ -6,6 +6,7 @@ import {
   type DaemonProcess,
   HttpServer,
   parseAddress,
+  TLS_SETTINGS,
 } from '../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../absent.ts';
 import { formerWebPort } from '../former-ports.ts';
@@ -27,7 +28,12 @@ export function startSecondaryWeb({ sys, conf, log }: DaemonProcess, nameservice
     keytab,
     daemon: 'SecondaryNameNode',
     absent: ABSENT_ROUTES.SecondaryNameNode,
-    policy: { conf, key: 'dfs.http.policy' },
+    policy: {
+      ...TLS_SETTINGS.SecondaryNameNode,
+      policyKey: 'dfs.http.policy',
+      conf,
+      ids: suffixes,
+    },
   });
   addDefaultPages(server, sys, {
     conf,

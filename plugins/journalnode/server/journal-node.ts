@@ -18,6 +18,7 @@ import {
   RpcServer,
   readInt,
   readList,
+  TLS_SETTINGS,
 } from '../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../absent.ts';
 import { checkJournalId, JOURNALNODE_RPC_PORT } from '../client/journal-uri.ts';
@@ -131,7 +132,7 @@ class JournalNode implements JournalHost {
       keytab,
       daemon: 'JournalNode',
       absent: ABSENT_ROUTES.JournalNode,
-      policy: { conf, key: 'dfs.http.policy' },
+      policy: { ...TLS_SETTINGS.JournalNode, policyKey: 'dfs.http.policy', conf },
       port: httpPort,
       bind:
         conf.read(journalKeys['dfs.journalnode.http-bind-host']) ??

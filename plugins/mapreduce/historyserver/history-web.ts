@@ -13,6 +13,7 @@ import {
   JavaException,
   REVISION,
   refusalPage,
+  TLS_SETTINGS,
   VERSION,
 } from '../../hadoop-common/api.ts';
 import {
@@ -55,7 +56,11 @@ export function startHistoryWeb(
     keytab,
     daemon: 'JobHistoryServer',
     absent: ABSENT_ROUTES.JobHistoryServer,
-    policy: { conf, key: 'mapreduce.jobhistory.http.policy' },
+    policy: {
+      ...TLS_SETTINGS.JobHistoryServer,
+      policyKey: 'mapreduce.jobhistory.http.policy',
+      conf,
+    },
   });
 
   const startedOn = sys.clock.wall();

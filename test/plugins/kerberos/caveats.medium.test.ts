@@ -59,20 +59,38 @@ test('_HOST without a realm is noted, and so is service authorization', async ()
   expect(await caveatsOf(cluster, 'true')).toEqual(['hadoop.security.authorization', 'dn/_HOST']);
 });
 
-test('plain HTTP is noted under HTTPS_ONLY, unless a Hadoop tool sends it', async () => {
-  const clusterWith = (policy: string) => ({
+function clusterWith(policy: string, more: object = {}) {
+  return {
     plugins: ['hdfs-ha'],
     hosts: { m1: { roles: ['NameNode', 'DataNode'] } },
     conf: {
       'core-site.xml': { 'fs.defaultFS': 'hdfs://m1:9000' },
-      'hdfs-site.xml': { 'dfs.http.policy': policy },
+      'hdfs-site.xml': { 'dfs.http.policy': policy, ...more },
     },
-  });
+  };
+}
+
+test('plain HTTP is noted under HTTPS_ONLY, unless a Hadoop tool sends it', async () => {
   const curl = 'curl -sf http://m1:9870/jmx';
 
   expect(await caveatsOf(clusterWith('HTTPS_ONLY'), curl)).toContain('TLS (NameNode)');
+  expect(await caveatsOf(clusterWith('HTTPS_ONLY'), 'nc -z m1 9870')).toContain('TLS (NameNode)');
   expect(await caveatsOf(clusterWith('HTTPS_ONLY'), 'hdfs fsck /')).not.toContain('TLS (NameNode)');
   expect(await caveatsOf(clusterWith('HTTP_AND_HTTPS'), curl)).not.toContain('TLS (NameNode)');
+});
+
+test('the policy decides which web ports are open', async () => {
+  const moved = { 'dfs.datanode.https.address': '0.0.0.0:1443' };
+  const tlsOnly = await caveatsOf(
+    clusterWith('HTTPS_ONLY', moved),
+    'nc -z m1 9871 && nc -z m1 1443 && ! nc -z m1 9865',
+    'ss -ltn | grep :9871 && ! ss -ltn | grep :9870',
+  );
+  const plain = await caveatsOf(clusterWith('HTTP_ONLY'), 'nc -z m1 9870 && ! nc -z m1 9871');
+  const request = await caveatsOf(clusterWith('HTTP_AND_HTTPS'), 'echo GET / | nc m1 9871');
+
+  expect([...tlsOnly, ...plain].filter((name) => name.startsWith('TLS'))).toEqual([]);
+  expect(request).toContain('TLS (NameNode)');
 });
 
 test('a ZooKeeper login is noted if the KDC is unreachable, or either key is outdated', async () => {

@@ -78,7 +78,8 @@ function noteMovedPort({ control }: Host, process: Process, port: number): void 
 }
 
 function socketsOf({ net, table }: Host): readonly SocketInfo[] {
-  const listening = net.listeners.ports.map((port): SocketInfo => {
+  const listedPorts = net.listeners.ports.filter((port) => !net.listeners.get(port)!.isUnlisted);
+  const listening = listedPorts.map((port): SocketInfo => {
     const { owner, address, backlog } = net.listeners.get(port)!;
     const local = { address: address ?? '0.0.0.0', port };
     return { state: 'LISTEN', local, remote: undefined, pid: owner.pid, backlog };
@@ -95,7 +96,9 @@ function socketsOf({ net, table }: Host): readonly SocketInfo[] {
 }
 
 function holdersOf({ net, table }: Host, port: number): number[] {
-  const listener = net.listeners.get(port)?.owner;
+  const { owner: listener, isUnlisted } = net.listeners.get(port) ?? {};
+  if (isUnlisted) return [];
+
   return [...table.living.values()]
     .filter(
       (candidate) =>

@@ -9,6 +9,7 @@ import {
   hasIsActivePage,
   isActivePage,
   type RpcCall,
+  TLS_SETTINGS,
 } from '../../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../../absent.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
@@ -42,7 +43,12 @@ export function startHttpServer(parts: NameNodeParts): void {
     keytab,
     daemon: 'NameNode',
     absent: ABSENT_ROUTES.NameNode,
-    policy: { conf: node.conf, key: 'dfs.http.policy' },
+    policy: {
+      ...TLS_SETTINGS.NameNode,
+      policyKey: 'dfs.http.policy',
+      conf: node.conf,
+      ids: [node.nameserviceId, node.nameNodeId],
+    },
   });
   const servlet = new ImageServlet(sys, log, node.conf, image, () => context.state);
   server.handle('/imagetransfer', (request) => servlet.handle(request), ['GET', 'PUT']);

@@ -11,6 +11,7 @@ import {
   JavaException,
   parseAddress,
   refusalPage,
+  TLS_SETTINGS,
 } from '../../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../../absent.ts';
 import { yarnKeys } from '../../keys/index.ts';
@@ -51,7 +52,7 @@ export function startNodeWeb(process: DaemonProcess, view: NodeView): HttpServer
     keytab,
     daemon: 'NodeManager',
     absent: ABSENT_ROUTES.NodeManager,
-    policy: { conf, key: 'yarn.http.policy' },
+    policy: { ...TLS_SETTINGS.NodeManager, policyKey: 'yarn.http.policy', conf },
   });
 
   const startedOn = sys.clock.wall();

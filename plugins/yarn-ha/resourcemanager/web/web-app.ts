@@ -16,6 +16,7 @@ import {
   JavaException,
   REST_ERROR,
   refusalPage,
+  TLS_SETTINGS,
 } from '../../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../../absent.ts';
 import { addressOfRM, resourceManagerIds } from '../../client/rm-addresses.ts';
@@ -51,7 +52,12 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
     keytab,
     daemon: 'ResourceManager',
     absent: ABSENT_ROUTES.ResourceManager,
-    policy: { conf, key: 'yarn.http.policy' },
+    policy: {
+      ...TLS_SETTINGS.ResourceManager,
+      policyKey: 'yarn.http.policy',
+      conf,
+      ids: [view.id],
+    },
   });
 
   const info = (request: HttpRequest) =>
