@@ -17,7 +17,7 @@ async function verdict(command: string, timeline: readonly object[], strict = tr
   return result.failure?.by ?? result.failure?.message ?? 'passed';
 }
 
-test('a member that breaks after the last step fails only a strict run', async () => {
+test.concurrent('a member that breaks after the last step fails only a strict run', async () => {
   const command =
     'echo is up; mkdir ${{ dir }}/ran || { sleep 2; echo is broken; }; exec sleep 600';
   const timeline = [{ fault: 'restart', process: 'Member', host: 's1' }, up('s1')];
@@ -25,7 +25,7 @@ test('a member that breaks after the last step fails only a strict run', async (
   expect(await verdict(command, timeline)).toBe('check/did-not-last');
 });
 
-test('a member that survives the loss of another passes once it has been watched', async () => {
+test.concurrent('a member that survives the loss of another passes once it has been watched', async () => {
   const timeline = [{ fault: 'kill', process: 'Member', host: 's1' }, up('s2')];
   expect(await verdict('echo is up; sleep 600', timeline)).toBe('passed');
 });
