@@ -96,7 +96,7 @@ export const addServe: AddCommand = (program, lazy) =>
     .option('--no-control', 'do not open a control endpoint')
     .addOption(
       tokenOption(
-        'the token that clients of the control endpoint must send as `Authorization: Bearer`',
+        'the token that clients of the control endpoint must send as `Authorization: Bearer` (default: a random one, in its URL)',
       ),
     )
     .option('--executor <kind>', 'threads (one per host) or inline', readExecutor, 'inline')

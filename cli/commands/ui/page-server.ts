@@ -3,9 +3,13 @@
  * 127.0.0.1, requires the token of its link, and never serves files by path.
  */
 
-import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { isOwnHost, isOwnOrigin, matchesToken } from '../../../features/serve/control/guard.ts';
+import {
+  createToken,
+  isOwnHost,
+  isOwnOrigin,
+  matchesToken,
+} from '../../../features/serve/control/guard.ts';
 import { listenOnLoopback } from '../../../features/serve/listen.ts';
 import type { LiveUpdate } from '../../../report/web/embedded.ts';
 
@@ -19,7 +23,7 @@ const HEADERS = {
 const REFUSED = 'Open the link that `quorate ui` printed when it started last.\n';
 
 export class PageServer {
-  private readonly token = randomBytes(16).toString('base64url');
+  private readonly token = createToken();
   private readonly listeners = new Set<ServerResponse>();
   private readonly server = createServer((request, response) => {
     // A failed request must not crash the server.

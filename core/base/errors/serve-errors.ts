@@ -60,8 +60,8 @@ export const SERVE_ERRORS = {
     hint: 'Send the request from a program such as `curl`, or from a test.',
   },
   'serve/no-token': {
-    message: 'the request does not have the token that was set with `--token`',
-    hint: 'Send `Authorization: Bearer <token>`.',
+    message: 'the request does not have the token of the control endpoint',
+    hint: 'Use the whole URL that `serve` prints. With `--token`, send `Authorization: Bearer <token>`.',
   },
   'serve/no-such-path': {
     message: 'there is no path `{path}`',

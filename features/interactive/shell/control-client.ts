@@ -30,8 +30,8 @@ export class ControlClient {
 
   /** @throws QuorateError serve/not-reached, for an invalid address */
   constructor(url: string, token: string | undefined) {
-    if (!/^http:\/\/(127\.0\.0\.1|localhost):\d+\/?$/.test(url)) {
-      const why = 'it is not an address like `http://127.0.0.1:40123`';
+    if (!/^http:\/\/(127\.0\.0\.1|localhost):\d+(\/[\w-]+)?\/?$/.test(url)) {
+      const why = 'it is not an address like `http://127.0.0.1:40123/TOKEN`';
       throw new QuorateError('serve/not-reached', { url, why });
     }
     this.url = url.replace(/\/$/, '');

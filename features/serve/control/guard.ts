@@ -1,18 +1,23 @@
 /**
- * Access control for local servers. The control endpoint accepts local programs, which must send the token
- * if one is set, and rejects web pages, based on `Host` and the headers that browsers add. `quorate ui`
+ * Access control for local servers. The control endpoint accepts local programs, which must send the token,
+ * and rejects web pages, based on `Host` and the headers that browsers add. `quorate ui`
  * reuses these checks.
  */
 
-import { createHash, timingSafeEqual } from 'node:crypto';
-import type { IncomingHttpHeaders } from 'node:http';
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 
 /**
- * Checks that a request may use the control endpoint. If no token is set, every local program has access.
+ * Checks that a request may use the control endpoint, and returns its path and query without the token. The token is
+ * in a header, or begins the path: so a script can append `/step` to the URL that `serve` prints.
  * @throws QuorateError serve/foreign-host, serve/foreign-origin, serve/no-token
  */
-export function checkAccess(headers: IncomingHttpHeaders, port: number, token?: string): void {
+export function checkAccess(
+  { headers, url = '/' }: Pick<IncomingMessage, 'headers' | 'url'>,
+  port: number,
+  token: string,
+): string {
   const { host = '', origin, authorization } = headers;
   if (!isOwnHost(headers, port)) {
     throw new QuorateError('serve/foreign-host', { host, own: ownHosts(port)[0]! });
@@ -23,8 +28,17 @@ export function checkAccess(headers: IncomingHttpHeaders, port: number, token?: 
       origin: origin === undefined ? 'another site' : `\`${origin}\``,
     });
   }
-  const [, given = ''] = /^bearer +(.*)$/i.exec(authorization ?? '') ?? [];
-  if (token !== undefined && !matchesToken(given, token)) throw new QuorateError('serve/no-token');
+
+  const [, inPath = '', rest = ''] = /^\/([^/?]*)\/?(.*)$/s.exec(url) ?? [];
+  if (matchesToken(inPath, token)) return `/${rest}`;
+
+  const [, inHeader = ''] = /^bearer +(.*)$/i.exec(authorization ?? '') ?? [];
+  if (matchesToken(inHeader, token)) return url;
+  throw new QuorateError('serve/no-token');
+}
+
+export function createToken(): string {
+  return randomBytes(16).toString('base64url');
 }
 
 /** Checks the `Host` header, as a defence against DNS rebinding. */

@@ -13,5 +13,6 @@ GET  /events  the last events as text; ?host=<name> filters, &count=<n> limits t
 GET  /why     the causes of the last change, back to a step; ?host=<name> filters
 GET  /shell   information for \`quorate shell --attach\`
 
-With a token, each request needs the header "Authorization: Bearer <token>".
+Each path follows the token in this address. With --token, send the header
+"Authorization: Bearer <token>" instead.
 `;

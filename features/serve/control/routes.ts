@@ -57,8 +57,8 @@ export class ControlRoutes {
   }
 
   /** @throws QuorateError if the request is invalid */
-  async answer(request: IncomingMessage): Promise<RouteResponse> {
-    const [path = '/', ...rest] = (request.url ?? '/').split('?');
+  async answer(target: string, request: IncomingMessage): Promise<RouteResponse> {
+    const [path = '/', ...rest] = target.split('?');
     const query = new URLSearchParams(rest.join('?'));
     const route = Object.hasOwn(this.#routes, path) ? this.#routes[path] : undefined;
     const { method = '' } = request;

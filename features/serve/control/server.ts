@@ -4,18 +4,19 @@ import { createServer, type ServerResponse } from 'node:http';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../../../core/base/errors/table.ts';
 import { listenOnLoopback } from '../listen.ts';
-import { checkAccess } from './guard.ts';
+import { checkAccess, createToken } from './guard.ts';
 import { ControlRoutes, jsonResponse, type RouteContext, type RouteResponse } from './routes.ts';
 import { WrongStep } from './step-request.ts';
 
 export interface ControlOptions extends RouteContext {
   /** The port to listen on. 0 picks a free port. */
   readonly port: number;
+  /** The user's own token, which must not be printed. Without one, the URL contains a random token. */
   readonly token: string | undefined;
 }
 
 export interface ControlServer {
-  /** The base URL, such as `http://127.0.0.1:40123`. */
+  /** The base URL, such as `http://127.0.0.1:40123/TOKEN`. */
   readonly url: string;
   close(): Promise<void>;
 }
@@ -37,10 +38,11 @@ const HEADERS = { 'cache-control': 'no-store', 'x-content-type-options': 'nosnif
 /** @throws QuorateError serve/port-in-use, serve/port-refused */
 export async function startControlServer(options: ControlOptions): Promise<ControlServer> {
   const routes = new ControlRoutes(options);
+  const token = options.token ?? createToken();
   const server = createServer(async (request, response) => {
     try {
-      checkAccess(request.headers, port, options.token);
-      send(response, await routes.answer(request));
+      const target = checkAccess(request, port, token);
+      send(response, await routes.answer(target, request));
     } catch (error) {
       send(response, errorResponse(error));
     }
@@ -48,7 +50,7 @@ export async function startControlServer(options: ControlOptions): Promise<Contr
   const port = await listenOnLoopback(server, options.port, 'the control endpoint');
 
   return {
-    url: `http://127.0.0.1:${port}`,
+    url: `http://127.0.0.1:${port}${options.token === undefined ? `/${token}` : ''}`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
