@@ -23,13 +23,8 @@ import { inServiceFile } from '../../report/redaction/readers/service-files.ts';
 import { asSecret } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { applyEdits } from '../../report/redaction/text-edits.ts';
-import {
-  commandTexts,
-  findNamedFiles,
-  isSourceCode,
-  type NamedFile,
-  STRING_LITERAL,
-} from './named-files.ts';
+import type { InputFile, RunInputs } from './inputs.ts';
+import { commandTexts, isSourceCode, STRING_LITERAL } from './named-files.ts';
 
 /** A mask searches every text for each of its secrets. A file with more is a list of accounts. */
 const MAX_SECRETS_PER_FILE = 100;
@@ -41,7 +36,7 @@ const PLAIN_WORD_PLACEHOLDER = 'masked-word';
 
 export interface ScannedFiles {
   /** Their plain-word secrets are masked already. */
-  readonly files: readonly NamedFile[];
+  readonly files: readonly InputFile[];
   /** Has their distinctive secrets. */
   readonly mask: SecretMask;
 }
@@ -49,17 +44,17 @@ export interface ScannedFiles {
 /** @param known the secrets that another mask will replace, with the same placeholder in every copy */
 export function scanNamedFiles(
   scenario: ScenarioModel,
+  { files: named }: RunInputs,
   known: ReadonlySet<string> = new Set(),
 ): ScannedFiles {
   const { cluster } = scenario;
-  const named = findNamedFiles(scenario);
   const commands = commandPrograms(cluster).flatMap((program) => commandTexts(program, scenario));
   const keyFiles = [...commands, ...named.map(({ text = '' }) => text)].flatMap(keyFilesNamedIn);
 
   const distinctive: SecretCandidate[] = [];
-  const files = named.map((file): NamedFile => {
+  const files = named.map((file): InputFile => {
     const { path, text } = file;
-    if (text === undefined) return file;
+    if (text === undefined || file.hasVariables) return file;
 
     const content = MappedText.of(text);
     const isDeclared = cluster.secrets?.some((secret) => secret.file === path);

@@ -1,6 +1,6 @@
 /**
- * `--keep-logs`: saves the programs' output, files and data, and the workloads' histories. Masking is slow, so it waits
- * until the run is over. `folder/complete.ts` adds what depends on the final verdict.
+ * `--keep-logs`: saves the programs' output as it arrives, and their files, their data and the workloads' histories at
+ * the end. `folder/complete.ts` adds what depends on the final verdict.
  */
 
 import { join, posix } from 'node:path';
@@ -12,13 +12,13 @@ import type { OmittedFile, RealFault } from '../../core/result/result.ts';
 import { timestampAt, undoneMs, type WallClock } from '../../core/result/wall-clock.ts';
 import { KEPT_RUN_MARKER } from '../../core/scenario/kept-run-marker.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
-import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
+import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { IsolatedDisks } from '../real/disk/isolated-disks.ts';
 import { createLogDirectory } from '../real/machine/kept-logs.ts';
 import { copyData } from './folder/data-copy.ts';
 import { KEPT_PATH } from './folder/layout.ts';
+import { KeptLogs } from './kept-logs.ts';
 import { maskedHistory } from './masked-history.ts';
-import type { OutputSource } from './output.ts';
 import type { MemberLaunch, StartedCommands } from './started-commands.ts';
 
 interface EndedRun {
@@ -35,8 +35,7 @@ export class KeptOutput {
   histories: WorkloadHistories | undefined;
   readonly directory: string;
   readonly omitted: OmittedFile[] = [];
-  /** By the path of the log. */
-  private readonly logs = new Map<string, (readonly string[])[]>();
+  readonly logs: KeptLogs;
 
   /** @throws QuorateError command-line/unwritable */
   constructor(
@@ -45,21 +44,16 @@ export class KeptOutput {
     private readonly knownSecrets: SecretMask,
   ) {
     this.directory = createLogDirectory(parent, scenarioFile);
-  }
-
-  add(source: OutputSource, lines: readonly string[]): void {
-    this.logs.getOrInsertComputed(KEPT_PATH.log(source), () => []).push(lines);
+    this.logs = new KeptLogs(this.directory, knownSecrets);
+    this.write(KEPT_RUN_MARKER, 'Quorate does not search the subdirectories for scenarios.\n');
   }
 
   /** Call when all processes have ended. What cannot be written goes into `omitted`, so that the verdict survives. */
   save({ commands, faults, clock, keepsData, disks }: EndedRun): void {
+    this.logs.close();
+    this.omitted.push(...this.logs.failures);
+
     const mask = new SecretMask(this.knownSecrets, commands.all);
-
-    for (const [path, batches] of this.logs) {
-      const lines = batches.flat().map((line) => `${maskSecrets(mask.inData(line))}\n`);
-      this.write(path, lines.join(''));
-    }
-
     const context = {
       faults: mask
         .inData(faults)
@@ -72,8 +66,6 @@ export class KeptOutput {
       this.write(KEPT_PATH.historyWithFaults(name), formatJepsenHistory(history, model, context));
     }
 
-    if (commands.firstLaunches.length > 0)
-      this.write(KEPT_RUN_MARKER, 'Quorate does not search the subdirectories for scenarios.\n');
     for (const member of commands.firstLaunches) {
       const { files } = member.launch;
       const readMasked = mask.reader((name) => files[name]);

@@ -4,23 +4,15 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { readFileSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { describeFileError } from '../../core/base/errors/file-reason.ts';
 import { compact, unique } from '../../core/base/util/lists.ts';
-import { allContainerLayers } from '../../core/plugin/declarations/programs.ts';
-import { allSteps, type ClusterModel, type ScenarioModel } from '../../core/scenario/model.ts';
-import {
-  type CommandProgram,
-  commandPrograms,
-  imagePrograms,
-} from '../../core/scenario/real-members.ts';
+import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
+import type { CommandProgram } from '../../core/scenario/real-members.ts';
 import { isScript } from '../../report/redaction/readers/formats.ts';
-import { variableFilesOf } from './image/variable-files.ts';
 
 const MAX_FILE_MIB = 1;
-const MAX_FILES_PER_VOLUME = 100;
 export const STRING_LITERAL = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`[^`]*`/g;
 
 const SOURCE_CODE = /\.([cm]?[jt]sx?|py|rb|pl|php|lua|go|java|kt|scala|clj|exs?|rs|c|cc|cpp|h)$/;
@@ -55,56 +47,14 @@ export function isSourceCode(path: string): boolean {
   return SOURCE_CODE.test(path);
 }
 
-export function findNamedFiles(scenario: ScenarioModel): NamedFile[] {
-  const { programs = [], plugins, secrets = [] } = scenario.cluster;
-  const found = new Map<string, NamedFile>();
-
-  const visit = (path: string, cwd: string): void => {
-    const file = found.has(path) ? undefined : readNamedFile(path, cwd);
-    if (!file) return;
-
-    found.set(path, file);
-    if (file.text === undefined) return;
-    for (const next of pathsIn(path, file.text, cwd)) visit(next, cwd);
-  };
-
-  const declared = [
-    ...programs.flatMap(({ script, workload }) => [script, workload?.model]),
-    ...plugins,
-    ...secrets.map(({ file }) => file),
-    ...variableFilesOf(scenario.cluster),
-    ...volumeSourcesOf(scenario.cluster).flatMap(filesAt),
-  ];
-  for (const path of compact(declared).filter(isAbsolute)) visit(path, dirname(path));
-
-  for (const program of commandPrograms(scenario.cluster)) {
-    // A process in an image sees none of the user's files but its volumes.
-    const { cwd, image } = program.command;
-    if (image) continue;
-    const words = commandTexts(program, scenario).flatMap(shellWords);
-    for (const path of resolveAll(words, [cwd])) visit(path, cwd);
-  }
-  return [...found.values()];
+export function isCode({ path, text = '' }: NamedFile): boolean {
+  return isSourceCode(path) || isScript(basename(path), text) || text.startsWith('#!');
 }
 
-/** The user's files and directories that programs from images mount or copy. */
-export function volumeSourcesOf(cluster: ClusterModel): string[] {
-  const volumes = imagePrograms(cluster).flatMap(({ command: { image } }) =>
-    allContainerLayers(image).flatMap((layer) => layer.volumes),
-  );
-  return unique(volumes.flatMap(({ source }) => source ?? []));
-}
-
-/** A directory with more files is rather a whole project than a configuration. */
-function filesAt(path: string): string[] {
-  if (!statOf(path)?.isDirectory()) return [path];
-  const files = globSync('**', {
-    cwd: path,
-    dot: true,
-    absolute: true,
-    followSymbolicLinks: false,
-  });
-  return files.length <= MAX_FILES_PER_VOLUME ? files.sort() : [];
+/** The paths that the words of a program's commands would have, if they were files. */
+export function filesNamedBy(program: CommandProgram, scenario: ScenarioModel): string[] {
+  const words = commandTexts(program, scenario).flatMap(shellWords);
+  return resolveAll(words, [program.command.cwd]);
 }
 
 /** The program's own settings, and the steps and operations that start it. */
@@ -136,7 +86,7 @@ export function commandTexts(
 }
 
 /** The paths that a script may refer to. Other files, such as a configuration, refer to none. */
-function pathsIn(path: string, text: string, cwd: string): string[] {
+export function pathsIn(path: string, text: string, cwd: string): string[] {
   const directories = [dirname(path), cwd];
   if (isScript(basename(path), text)) return resolveAll(shellWords(text), directories);
   if (!isSourceCode(path) && !text.startsWith('#!')) return [];
@@ -218,7 +168,7 @@ function isLinkOutOf(directory: string, path: string): boolean {
 }
 
 /** Most words are no file's name, and some, such as a very long one, are not even a valid path. */
-function statOf(path: string) {
+export function statOf(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
   } catch {

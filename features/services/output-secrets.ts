@@ -11,18 +11,13 @@ import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { RunReport } from '../run/run.ts';
-import { variablesInFiles } from './image/variable-files.ts';
-import { readNamedFile } from './named-files.ts';
+import { findInputs, type RunInputs } from './inputs.ts';
+import { privateValues, privateVariables } from './private-values.ts';
 
 /** Variables whose names look like passwords, but which hold directories. */
 const DIRECTORY_VARIABLES = ['PWD', 'OLDPWD'];
 /** A name that ends in `KEY` without saying that the key protects something. Most such keys are identifiers. */
 const ANY_KEY = /(?<!(auth|deploy|encryption|licen[cs]e|master|signing|ssh)_?)key$/i;
-
-/** The secrets in Quorate's own environment, of which real processes inherit a part. */
-export function inheritedSecrets(): SecretMask {
-  return secretsOfVariables(Object.entries(process.env));
-}
 
 function secretsOfVariables(all: readonly (readonly [string, string | undefined])[]): SecretMask {
   const variables = all.filter(([name]) => !DIRECTORY_VARIABLES.includes(name));
@@ -32,16 +27,32 @@ function secretsOfVariables(all: readonly (readonly [string, string | undefined]
   return new SecretMask(Object.fromEntries(variables), suspects);
 }
 
-/** The secrets that the scenario gives to its programs or lists under `secrets`, and that the mask of its files overlooks. */
-export function declaredSecrets(scenario: ScenarioModel): SecretMask {
-  const listed = (scenario.cluster.secrets ?? []).map(({ env, file }) => ({
-    secret: (env && process.env[env]) ?? (file && readNamedFile(file)?.text),
+/**
+ * The secrets of a run with real processes that the mask of the scenario's files overlooks: those that the programs
+ * inherit or are given, those listed under `secrets`, and the private values.
+ * @param selects which of the private values to include
+ */
+export function outsideSecrets(
+  scenario: ScenarioModel,
+  inputs: RunInputs = findInputs(scenario),
+  selects: (value: string) => boolean = () => true,
+): SecretMask {
+  const { cluster } = scenario;
+  const listed = (cluster.secrets ?? []).map(({ env, file }) => ({
+    secret: (env && process.env[env]) ?? inputs.files.find(({ path }) => path === file)?.text,
   }));
-  const files = variablesInFiles(scenario.cluster);
-  const named = files.map((variables) => secretsOfVariables(Object.entries(variables)));
-  const keys = files.flatMap(Object.values).flatMap(generatedKeysIn);
-  const generated = keys.map((secret) => ({ secret }));
-  return new SecretMask(suspectVariables(scenario), listed, generated, ...named);
+
+  // A program may print only a part of a value, such as the password in a URL, or a key in its path.
+  const variables = privateVariables(cluster, inputs);
+  const named = variables.map((ofFile) => secretsOfVariables(Object.entries(ofFile)));
+  const values = privateValues(cluster, inputs).filter(selects);
+  const spellings = [...values, ...values.flatMap(generatedKeysIn)].flatMap((value) =>
+    [value, encodeURIComponent(value)].map((spelling) => [spelling, value] as const),
+  );
+
+  const inherited = secretsOfVariables(Object.entries(process.env));
+  const given = suspectVariables(scenario);
+  return new SecretMask(inherited, given, listed, SecretMask.of(spellings), ...named);
 }
 
 function suspectVariables({ cluster, timeline }: ScenarioModel): SecretMask {

@@ -14,14 +14,10 @@ import { withDisksOnDemand } from './disk/demand.ts';
 import type { MemberPowerCut } from './disk/member-disks.ts';
 import { scanNamedFiles } from './file-secrets.ts';
 import { ClusterImages } from './image/cluster-images.ts';
+import { findInputs } from './inputs.ts';
 import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';
-import {
-  declaredSecrets,
-  inheritedSecrets,
-  maskedReport,
-  withoutSecrets,
-} from './output-secrets.ts';
+import { maskedReport, outsideSecrets, withoutSecrets } from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
 import { SERVICES_RULES } from './rules/index.ts';
 import { servicesMode } from './services-mode.ts';
@@ -41,11 +37,11 @@ export default async function runMasked(
   options: RunOptions,
   { keepLogs, spellings = [], optionalSteps }: RunnerSettings = {},
 ): Promise<RunReport> {
+  const inputs = findInputs(scenario);
   const knownSecrets = new SecretMask(
     scenario,
-    inheritedSecrets(),
-    declaredSecrets(scenario),
-    keepLogs === undefined ? undefined : scanNamedFiles(scenario).mask,
+    outsideSecrets(scenario, inputs),
+    keepLogs === undefined ? undefined : scanNamedFiles(scenario, inputs).mask,
   );
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
   const allSecrets = new SecretMask(knownSecrets, SecretMask.of(spellings));
@@ -79,7 +75,8 @@ export async function runWithCommands(
   const versions = await checkVersions(scenario.cluster);
   const images = await ClusterImages.load(scenario.cluster);
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []), images);
-  processes.output.onLines = (source, lines) => keptOutput?.add(source, lines);
+  processes.output.onLines = (source, lines) =>
+    keptOutput?.logs.append(source, lines, processes.commands.all);
   const members = new MemberStates();
   await processes.open(options.seed);
   const { disks } = processes;

@@ -30,7 +30,7 @@ import { RunDeadline } from '../run/pool/deadline.ts';
 import { watchdogSeconds } from '../run/pool/thread-limits.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
-import { inheritedSecrets } from '../services/output-secrets.ts';
+import { outsideSecrets } from '../services/output-secrets.ts';
 import { runWithCommands } from '../services/run.ts';
 import { type GivenPlugin, GivenPlugins } from './object-plugins.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
@@ -264,7 +264,7 @@ async function runOne<P extends readonly GivenPlugin[]>(
   await prepareWidths(JSON.stringify(result), ...sources.values());
 
   const events = registry?.events.keys() ?? [];
-  const secretSources = result.realProcesses ? [inheritedSecrets(), result] : [];
+  const secretSources = result.realProcesses ? [outsideSecrets(scenario), result] : [];
 
   return new PlayedRun<P>({
     result: withReplayCall(result, seed),

@@ -1,10 +1,10 @@
 /** Collects the secret values of the user's input, so that reports can mask them wherever they turn up. */
 
+import { MIN_SECRET_LENGTH } from '../../core/base/util/secret-names.ts';
 import type { FormatReaders, SecretCandidate, SecretEvidence } from './readers/candidate.ts';
 import { DataReader } from './readers/data.ts';
 import { MappedText } from './readers/mapped-text.ts';
 
-const MIN_DISTINCTIVE_LENGTH = 6;
 const PLAIN_WORD_OR_NUMBER = /^([A-Z]?[a-z]{1,11}|\d{1,9})$/;
 
 /** Switches, references, paths and class names, which settings with a secret-like name often hold. */
@@ -13,7 +13,7 @@ const NOT_SECRET =
 
 /** Whether a value is unlikely to appear by chance. Short values, numbers and plain words do, as in a host name. */
 export function isDistinctive(secret: string): boolean {
-  return secret.length >= MIN_DISTINCTIVE_LENGTH && !PLAIN_WORD_OR_NUMBER.test(secret);
+  return secret.length >= MIN_SECRET_LENGTH && !PLAIN_WORD_OR_NUMBER.test(secret);
 }
 
 export interface FoundSecrets {

@@ -39,6 +39,7 @@ import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { type DocumentFlags, openDocument } from '../../output/documents.ts';
 import { prepareImages } from '../../prepare-images.ts';
+import { inputsOfRealRuns } from '../../real-inputs.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { saveFinding } from './output.ts';
 import { Progress } from './progress.ts';
@@ -83,6 +84,7 @@ export async function exploreCommand(
   if (problems.length > 0)
     return new CommandOutput(flags.color).rejectFiles({ ...loaded, problems });
 
+  await inputsOfRealRuns(loaded);
   const isReal = hasRealProcesses(loaded);
   const folder = findingsFolder(flags);
   const report = openDocument(ignoreConfiguredReporters(command, flags));

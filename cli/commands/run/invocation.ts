@@ -6,6 +6,7 @@ import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import { openReporters } from '../../output/reporters.ts';
+import { type InputsByScenario, inputsOfRealRuns } from '../../real-inputs.ts';
 import type { Selection } from '../../selection/selection.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { repeatFailed } from './repeat-failed.ts';
@@ -25,6 +26,7 @@ export interface Invocation extends RunArguments {
   readonly pool: RunPool;
   readonly interruption: SignalHandler;
   readonly loaded: LoadedFiles;
+  readonly inputs: InputsByScenario;
   /** Loads one of the files again, without the others. */
   readonly loadAlone: (file: string) => Promise<LoadedFiles>;
   /** The runs that the filters and `--last-failed` select. */
@@ -55,6 +57,8 @@ export async function openInvocation(commandLineArguments: RunArguments): Promis
   const { given, loaded, selection } = await loadRuns(commandLineArguments, { plugins, stopped });
   const options = { ...loadOptionsOf(given), plugins };
 
+  const inputs = await inputsOfRealRuns(loaded);
+
   // An invalid scenario has no model to take its parameters from, so pass the `--param` values to the mask too.
   const mask =
     loaded.problems.length > 0
@@ -74,6 +78,7 @@ export async function openInvocation(commandLineArguments: RunArguments): Promis
     pool,
     interruption,
     loaded,
+    inputs,
     loadAlone: async (file) =>
       (await import('../../../features/import/load-project.ts')).loadProject([file], options),
     selection,

@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { openOutput } from '../../../core/base/output/outputs.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
+import type { RunInputs } from '../../../features/services/inputs.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { allowEmptySelection, type Selection } from '../../selection/selection.ts';
 import type { AppliedConfig } from '../command.ts';
@@ -23,13 +24,13 @@ export interface RunPlan {
 
 /** @throws QuorateError command-line/unwritable, and errors of installing the real software */
 export async function planRuns(invocation: Invocation): Promise<RunPlan> {
-  const { loaded, flags, settings, config, round } = invocation;
-  round?.send({ kind: 'files', list: watchList(loaded, config) });
+  const { loaded, inputs, flags, settings, config, round } = invocation;
+  round?.send({ kind: 'files', list: watchList(loaded, [...inputs.values()], config) });
 
   const narrowed = narrowSelection(invocation.selection, loaded, flags);
   checkKeepLogs(invocation.selection, flags);
 
-  const affected = round && new AffectedRuns(narrowed, round.state);
+  const affected = round && new AffectedRuns(narrowed, round.state, inputs);
   const selected = await prepareCommands(checkCommands(affected?.selection ?? narrowed, flags));
   const prepared =
     settings.executor === 'real'
@@ -56,6 +57,7 @@ export function narrowSelection(
 /** The files that affect the run, for `--watch`. */
 function watchList(
   { sources, registries, loaded, confDirectories, problems }: LoadedFiles,
+  inputs: readonly RunInputs[],
   config?: AppliedConfig,
 ): WatchList {
   const imported = loaded.flatMap(
@@ -75,11 +77,18 @@ function watchList(
     ...configurationFiles.keys(),
   ]);
 
+  // The other files of a volume are watched with their directory.
+  const namedFiles = inputs
+    .flatMap(({ files }) => files)
+    .filter(({ origin }) => origin !== 'volume');
+
   return {
-    files: [...new Set([...files, ...code])],
+    files: [...new Set([...files, ...code, ...namedFiles.map(({ path }) => path)])],
     code,
     codeDirectories,
     conf: { directories: confDirectories, names: [...new Set(confNames)] },
+    inputDirectories: inputs.flatMap(({ directories, images }) => [...directories, ...images]),
+    writableFiles: namedFiles.flatMap(({ path, mayBeWritten }) => (mayBeWritten ? path : [])),
     isIncomplete: problems.length > 0,
   };
 }

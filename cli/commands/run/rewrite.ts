@@ -4,14 +4,15 @@ import { readFileSync } from 'node:fs';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
+import { MIN_SECRET_LENGTH } from '../../../core/base/util/secret-names.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { Rewrite } from '../../../core/result/result.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
-import { inheritedSecrets } from '../../../features/services/output-secrets.ts';
-import { isDistinctive } from '../../../report/redaction/find-secrets.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { outsideSecrets } from '../../../features/services/output-secrets.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 
@@ -28,17 +29,17 @@ export class TranscriptUpdates {
   ) {}
 
   /** Keeps a run's updates unmasked. Returns the report to show, which fails if an update would add a secret to a file. */
-  take(report: ScenarioReport): ScenarioReport {
+  take(report: ScenarioReport, scenario: ScenarioModel): ScenarioReport {
     const { rewrites = [], realProcesses } = report;
     if (rewrites.length === 0) return report;
 
-    // The reporters' mask knows neither what real processes inherit nor what they print.
-    const inherited = realProcesses ? inheritedSecrets() : new SecretMask();
-    const outputMask = new SecretMask(inherited, realProcesses && rewrites);
+    // The reporters' mask knows neither what real processes are given nor what they print.
+    const outside = realProcesses ? outsideSecrets(scenario) : new SecretMask();
+    const outputMask = new SecretMask(outside, realProcesses && rewrites);
 
     // Output that only looks like a secret, as `fencing_token=…` does, must not prevent an update.
-    const secrets = [...inherited.secrets].filter(
-      (secret) => isDistinctive(secret) && !this.mask.secrets.has(secret),
+    const secrets = [...outside.secrets].filter(
+      (secret) => secret.length >= MIN_SECRET_LENGTH && !this.mask.secrets.has(secret),
     );
     const declined = rewrites.filter((rewrite) => this.addsSecret(rewrite, secrets));
     const accepted = rewrites.filter((rewrite) => !declined.includes(rewrite));

@@ -67,7 +67,7 @@ export async function executeRuns(
 
     const executed = await task.report;
     const rules = { isStrict: settings.isStrict, seeds: planned.sweep ?? settings.sweep };
-    const unjudged = updates?.take(executed.report) ?? executed.report;
+    const unjudged = updates?.take(executed.report, planned.scenario) ?? executed.report;
     const judged = judge.judge(unjudged, placeOfRun(runs, at, rules));
     let report = judged.failure?.replay ? judged : withCommands(judged, planned, session);
     if (experiments?.isDue(planned, report)) {

@@ -35,6 +35,13 @@ export function relativeReference(
   return isOutside(relative) || paths.isAbsolute(relative) ? relative : `./${relative}`;
 }
 
+/** For absolute paths. A directory is inside itself. */
+export function isInside(path: string, directory: string, { sep }: Paths = nativePaths): boolean {
+  return (
+    path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep)
+  );
+}
+
 function isOutside(relative: string): boolean {
   return relative === '..' || relative.startsWith('../');
 }

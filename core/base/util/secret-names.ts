@@ -10,6 +10,9 @@ const SUSPECT_VALUE = /:\/\/[^\s:/@]+:[^\s@/]+@|digest:|passw|sshpass|ipmitool|f
 /** What a report shows in place of a secret value. */
 export const SECRET_MASK = '…';
 
+/** A shorter text would match by chance, so reports mask it only after its name. */
+export const MIN_SECRET_LENGTH = 6;
+
 export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) && !NAME_OF_PLACE.test(name);
 }

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { msg } from '../../base/errors/message.ts';
+import { MIN_SECRET_LENGTH } from '../../base/util/secret-names.ts';
 import { report } from '../../plugin/values/problem.ts';
 import type { MapNode, Span } from '../../plugin/values/source.ts';
 import { declares, type ReadContext } from '../../plugin/values/type.ts';
@@ -10,8 +11,6 @@ import type { DeclaredSecret } from '../cluster-model.ts';
 import type { Sources } from '../load/sources.ts';
 import { entryOf } from './shape.ts';
 
-/** A shorter text would match by chance, so reports mask it only after its name. */
-const MIN_LENGTH = 6;
 const SOURCES = ['file', 'env'];
 
 const secretType = declares<DeclaredSecret & { readonly at: Span }>({
@@ -28,14 +27,14 @@ const secretType = declares<DeclaredSecret & { readonly at: Span }>({
   }),
   read(node, context) {
     const { at } = node;
-    if (node.kind === 'scalar' && node.text.trim().length >= MIN_LENGTH)
+    if (node.kind === 'scalar' && node.text.trim().length >= MIN_SECRET_LENGTH)
       return { secret: node.text, at };
 
     const [entry, another] = node.kind === 'map' ? node.entries : [];
     if (entry?.value.kind === 'scalar' && !another && SOURCES.includes(entry.key))
       return { [entry.key]: entry.value.text, at };
 
-    const wanted = msg`[secret-forms] a text of at least ${MIN_LENGTH} characters, \`{ file: PATH }\` or \`{ env: NAME }\``;
+    const wanted = msg`[secret-forms] a text of at least ${MIN_SECRET_LENGTH} characters, \`{ file: PATH }\` or \`{ env: NAME }\``;
     const got = msg`[something-else] something else`;
     return report(context, 'language/wrong-shape', { what: '`secrets`', wanted, got }, at);
   },

@@ -8,6 +8,7 @@ import { unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { ClusterCache } from '../../../core/scenario/cluster-loader.ts';
+import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
@@ -90,7 +91,9 @@ export class RealTrialRunner extends TrialRunner {
     if (doubt) this.forget(output);
 
     const [name] = readdirSync(parent);
-    const hasLogs = name !== undefined && readdirSync(join(parent, name)).length > 0;
+    const hasLogs =
+      name !== undefined &&
+      readdirSync(join(parent, name)).some((file) => file !== KEPT_RUN_MARKER);
     const mayFail = !output.result.passed || auditNotes(output.result).length > 0;
     if (hasLogs && (doubt || mayFail)) {
       const completeLogs = (report: ScenarioResult) =>

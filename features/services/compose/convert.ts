@@ -65,7 +65,7 @@ export async function convertCompose(
   const { files, directory } = findProject(input);
   const dotenv = join(dirname(files[0]!), '.env');
   const model = new ComposeModel(input, files, directory);
-  const secrets = new DotenvSecrets(model, { files, directory }, dotenv);
+  const secrets = new DotenvSecrets(model, dotenv);
 
   const { registry } = await PluginCatalog.load();
   const roleNames = [...roleIndex(registry.roles).keys()];

@@ -5,9 +5,14 @@
 
 import { join, posix } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
-import type { ImportInput } from '../../import/input.ts';
 import type { RemarkCode } from './remarks.ts';
-import { argvOfService, type ComposeService, hostNames, repositoryName } from './service.ts';
+import {
+  argvOfService,
+  type ComposeService,
+  type Conversion,
+  hostNames,
+  repositoryName,
+} from './service.ts';
 import { joinCommand, type Plain } from './settings.ts';
 
 /** The `programs` of the project that `init --cluster NAME` writes. */
@@ -230,8 +235,9 @@ function withOwnCollection<T>(programs: T): T {
 }
 
 /** A service's command, its variables, and the mounted files that they name. It is only searched, never written. */
-export function describingText(service: ComposeService, input: ImportInput): string {
-  const line = [...argvOfService(service), ...(service.healthcheck?.argv ?? [])].join(' ');
+export function describingText(service: ComposeService, { model, secrets }: Conversion): string {
+  const argv = [...argvOfService(service), ...(service.healthcheck?.argv ?? [])];
+  const line = secrets.fill(argv.join(' '));
   const words = line.split(/[\s"';=]+/);
   const namedFiles = service.volumes.flatMap(({ source, target }) =>
     words.flatMap((word) => {
@@ -241,8 +247,10 @@ export function describingText(service: ComposeService, input: ImportInput): str
     }),
   );
 
-  const files = unique([...namedFiles, ...service.envFiles]).map((path) => input.text(path) ?? '');
-  const variables = Object.entries(service.env).map((pair) => pair.join('='));
+  const files = unique([...namedFiles, ...service.envFiles]).map(
+    (path) => model.input.text(path) ?? '',
+  );
+  const variables = Object.entries(service.env).map((pair) => secrets.fill(pair.join('=')));
   return [line, ...variables, ...files.map(withoutComments)].join('\n');
 }
 

@@ -100,11 +100,10 @@ interface KnownMembers {
 
 function setUpKnownServices(
   services: readonly ComposeService[],
-  { model, remarks, starter }: ProgramContext,
+  context: ProgramContext,
 ): Map<ComposeService, KnownMembers> {
-  const textOf = new Map(
-    services.map((service) => [service, describingText(service, model.input)]),
-  );
+  const { remarks, starter } = context;
+  const textOf = new Map(services.map((service) => [service, describingText(service, context)]));
   const projectText = [...textOf.values()].join('\n');
   const kindOf = (service: ComposeService): KnownService | undefined =>
     service.isJob ? undefined : findKnownService(service, textOf.get(service)!);

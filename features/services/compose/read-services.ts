@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { unique } from '../../../core/base/util/lists.ts';
+import { isSameJson } from '../../../core/base/util/records.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { replicaNames, validHostName } from '../../import/hosts.ts';
 import { argvOf } from '../../import/sources/compose-command.ts';
@@ -25,6 +26,9 @@ const JOB_NAME =
   /(^|[-_.])(init|initiali[sz]e|initiate|setup|bootstrap|migrate|migrations?|seed|create)($|[-_.\d])/i;
 const TEST_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
 const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
+const HAS_PLACEHOLDER = 'contains `${{`, which begins a placeholder in a cluster file';
+const NO_REFERENCE =
+  'has a private value to which a cluster file cannot refer: one that Compose splits into words, or one from another file than .env';
 const HEALTHCHECK_DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3 };
 
 /** Reports what stops the conversion to the model's input. @throws TooManyHosts */
@@ -54,7 +58,12 @@ function readService(
 ): ComposeService {
   const field = active.get(name)!;
   const [entrypoint, command] = ['entrypoint', 'command'].map((key) =>
-    field.get(key).exists ? readWords(name, key, argvOf, conversion) : undefined,
+    field.get(key).exists
+      ? readWords(field, key, (service) => argvOf(service.get(key)), conversion)
+      : undefined,
+  );
+  const argv = [...(entrypoint ?? []), ...(command ?? [])].map((word) =>
+    conversion.secrets.fill(word),
   );
   if (validHostName(name) === `host-${name}`)
     conversion.remarks.push({ code: 'renamed', subject: name, at: field.keyAt() });
@@ -77,42 +86,32 @@ function readService(
     command,
     user: field.get('user').text || undefined,
     workdir: field.get('working_dir').text || undefined,
-    env: readEnvironment(name, conversion),
+    env: readEnvironment(field, conversion),
     envFiles: readEnvFiles(field, conversion),
-    volumes: readVolumes(field, [...(entrypoint ?? []), ...(command ?? [])], conversion),
+    volumes: readVolumes(field, argv, conversion),
     secretFiles,
-    healthcheck: readHealthcheck(name, conversion),
+    healthcheck: readHealthcheck(field, conversion),
     dependencies: readDependencies(field, active, conversion),
     isJob: isJob(name, active, conversion),
   };
 }
 
-/** Reads the words of a service's key, with references in the place of secrets. */
+/** Reads the words of a service's key, with references in the place of the values of .env. */
 function readWords(
-  name: string,
+  service: ComposeField,
   key: string,
-  read: (field: ComposeField) => string[],
+  read: (service: ComposeField) => string[],
   conversion: Conversion,
 ): string[] {
-  const { model, secrets, remarks } = conversion;
-  const field = model.services.get(name)!.get(key);
-  const plain = read(field);
-  rejectPlaceholders(plain, key, field, conversion);
+  const { secrets } = conversion;
+  const plain = read(service);
+  const referring = read(secrets.withReferences(service));
+  const filled = referring.map((word) => secrets.fill(word));
 
-  const masked = read(secrets.model.services.get(name)!.get(key));
-  if (secrets.isEquivalent(masked, plain)) return masked;
-  remarks.push({ code: 'copied-secret', subject: key, at: field.keyAt() });
-  return plain;
-}
-
-function rejectPlaceholders(
-  texts: readonly string[],
-  key: string,
-  field: ComposeField,
-  conversion: Conversion,
-): void {
-  if (texts.some((text) => text.includes('${{')))
-    refuse(conversion, key, 'contains `${{`, which begins a placeholder in a cluster file', field);
+  if (plain.some((word) => word.includes('${{')))
+    refuse(conversion, key, HAS_PLACEHOLDER, service.get(key));
+  else if (!isSameJson(filled, plain)) refuse(conversion, key, NO_REFERENCE, service.get(key));
+  return referring;
 }
 
 /** Compose names an image that it builds after the project and the service. */
@@ -164,19 +163,16 @@ function hostsOf(name: string, field: ComposeField, model: ComposeModel): Compos
   return [{ name: hostName, aliases: aliases.filter((alias) => alias !== hostName), ip }];
 }
 
-function readEnvironment(service: string, conversion: Conversion): Record<string, string> {
-  const { model, secrets } = conversion;
-  const field = model.services.get(service)!;
-  const plain = [...environmentOf(field)];
-  for (const [name, variable] of plain) if (!variable) model.unset.add(name);
+function readEnvironment(field: ComposeField, conversion: Conversion): Record<string, string> {
+  for (const [name, variable] of environmentOf(field))
+    if (!variable) conversion.model.unset.add(name);
 
-  const values = plain.map(([, variable]) => variable?.value ?? '');
-  rejectPlaceholders(values, 'environment', field.get('environment'), conversion);
-
-  const masked = [...environmentOf(secrets.model.services.get(service)!)];
-  return Object.fromEntries(
-    masked.flatMap(([name, variable]) => (variable ? [[name, variable.value]] : [])),
-  );
+  const assignmentsOf = (service: ComposeField) =>
+    [...environmentOf(service)].flatMap(([name, variable]) =>
+      variable ? `${name}=${variable.value}` : [],
+    );
+  const assignments = readWords(field, 'environment', assignmentsOf, conversion);
+  return Object.fromEntries(assignments.map((text) => text.split(/=(.*)/s, 2)));
 }
 
 function readEnvFiles(field: ComposeField, conversion: Conversion): string[] {
@@ -193,11 +189,11 @@ function readEnvFiles(field: ComposeField, conversion: Conversion): string[] {
   });
 }
 
-function readHealthcheck(name: string, conversion: Conversion): Healthcheck | undefined {
-  const check = conversion.model.services.get(name)!.get('healthcheck');
+function readHealthcheck(service: ComposeField, conversion: Conversion): Healthcheck | undefined {
+  const check = service.get('healthcheck');
   if (!check.exists || check.get('disable').text === 'true') return undefined;
 
-  const [form, ...words] = readWords(name, 'healthcheck', testOf, conversion);
+  const [form, ...words] = readWords(service, 'healthcheck', testOf, conversion);
   if (form === undefined)
     conversion.remarks.push({
       code: 'image-healthcheck',
@@ -216,8 +212,8 @@ function readHealthcheck(name: string, conversion: Conversion): Healthcheck | un
   };
 }
 
-function testOf(check: ComposeField): string[] {
-  const test = check.get('test').last;
+function testOf(service: ComposeField): string[] {
+  const test = service.get('healthcheck', 'test').last;
   return test.text === undefined ? test.texts : ['CMD-SHELL', test.text];
 }
 

@@ -22,7 +22,6 @@ const WORDINGS = {
   'no-restart-job': 'is taken for a one-shot job: it follows other services, and serves nothing',
   unset: 'has no value in .env',
   cut: 'ends at its first shell operator, as it does in Compose',
-  'copied-secret': 'has a secret of .env with blanks in it, which is copied to the cluster file',
   'image-healthcheck': "relies on the image's HEALTHCHECK, which is not used; give it a `test`",
   renamed: 'is no valid name for a host, so peers find it only as `host-NAME`',
   'several-images': `${NO_WORKLOAD} they have different images`,

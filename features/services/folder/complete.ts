@@ -3,25 +3,25 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
-import { unique } from '../../../core/base/util/lists.ts';
 import { mapValues } from '../../../core/base/util/records.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import type { RunChart } from '../../../core/result/chart.ts';
 import { paramFlags } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { commandPrograms, imagePrograms } from '../../../core/scenario/real-members.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { exitCodeForRun } from '../../../report/exit-code.ts';
+import { isDistinctive } from '../../../report/redaction/find-secrets.ts';
 import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { redactForPage } from '../../../report/redaction/sources.ts';
 import type { RunInfo, ScenarioReport } from '../../../report/reporter.ts';
 import { searchableHtmlReporter } from '../../../report/reporters/html.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import { scanNamedFiles } from '../file-secrets.ts';
-import { statusOf } from '../image/root-paths.ts';
-import { type NamedFile, volumeSourcesOf } from '../named-files.ts';
-import { declaredSecrets, inheritedSecrets } from '../output-secrets.ts';
+import { findInputs, type RunInputs } from '../inputs.ts';
+import { outsideSecrets } from '../output-secrets.ts';
+import { usedVariableNames } from '../private-values.ts';
 import { KEPT_PATH, PAGE_FILE, RERUN_SCRIPT, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
 import { formatRerunScript } from './rerun-script.ts';
 import { type ProjectCopy, planProjectCopy, saveProjectCopy } from './scenario-files.ts';
@@ -67,16 +67,19 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   // The directory gets moved and sent on, so its files do not name it.
   const portable = { ...report, realProcesses: { ...processes, omitted } };
-  const named = scanNamedFiles(scenario, run.mask.secrets);
-  const outsideSecrets = [inheritedSecrets(), declaredSecrets(scenario), named.mask];
-  const mask = new SecretMask(scenario, run.mask, ...outsideSecrets);
+  const inputs = findInputs(scenario);
+  const named = scanNamedFiles(scenario, inputs, run.mask.secrets);
+  // In a copied file, a plain word such as `orders` is more likely code than the private value that it equals.
+  const distinctive = outsideSecrets(scenario, inputs, isDistinctive);
+  const maskOfCopies = new SecretMask(scenario, run.mask, distinctive, named.mask);
+  const mask = new SecretMask(maskOfCopies, scenario, outsideSecrets(scenario, inputs));
   await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));
 
   let project: ProjectCopy | undefined;
   await attempt(SCENARIO_DIRECTORY, async (path) => {
     const loaded = await run.loadFiles();
-    const filesMask = new SecretMask(maskOfFiles(loaded), mask);
-    project = copyOfProject(run, loaded, named.files, filesMask);
+    const filesMask = new SecretMask(maskOfFiles(loaded), maskOfCopies);
+    project = copyOfProject(run, loaded, { ...inputs, files: named.files }, filesMask);
     saveProjectCopy(path, project);
 
     const script = formatRerunScript(project, rerunArguments(run, project, filesMask));
@@ -103,21 +106,17 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 function copyOfProject(
   { scenario, report }: JudgedRun,
   loaded: LoadedFiles,
-  named: readonly NamedFile[],
+  { files, directories, images }: RunInputs,
   mask: SecretMask,
 ): ProjectCopy {
-  const { cluster } = scenario;
-  const isDirectory = (path: string) => statusOf(path)?.isDirectory();
-  const imagePaths = imagePrograms(cluster).map(({ command }) => command.image.path);
+  const workingDirectories = commandPrograms(scenario.cluster).map(({ command }) => command.cwd);
 
   return planProjectCopy({
     loaded: redactForPage(loaded, mask).files,
-    named,
-    workingDirectories: [
-      ...commandPrograms(cluster).map(({ command }) => command.cwd),
-      ...volumeSourcesOf(cluster).filter(isDirectory),
-    ],
-    images: unique(imagePaths).filter(existsSync),
+    named: files.filter(({ hasVariables }) => !hasVariables),
+    variableNames: usedVariableNames(scenario, files),
+    workingDirectories: [...workingDirectories, ...directories],
+    images,
     startEpochMs: report.realProcesses?.clock?.startEpochMs ?? Infinity,
     mask,
   });

@@ -29,17 +29,23 @@ export function versionBlocks({ realProcesses }: ScenarioResult): Block[] {
 }
 
 export function rerunBlocks(
-  { files, images, omitted }: ProjectCopy,
+  { files, forms, images, omitted }: ProjectCopy,
   variables: readonly string[] = [],
 ): Block[] {
   const needs = variables.length > 0 ? ` Set the variables ${variables.join(', ')} first.` : '';
-  const needsImages =
-    images.length > 0 ? ` Start it in a directory that has ${images.join(', ')}.` : '';
+  const needed = [...forms.map(({ path }) => path), ...images];
+  const needsFiles =
+    needed.length > 0 ? ` Start it in a directory that has ${needed.join(', ')}.` : '';
   const blocks: Block[] = [
     {
-      text: `With Quorate and the service installed, \`sh ${RERUN_SCRIPT}\` repeats this test.${needs}${needsImages} Its timing will differ, so a rare failure may need several runs. It uses these files, which were copied from the tester's machine to \`${SCENARIO_DIRECTORY}\`:`,
+      text: `With Quorate and the service installed, \`sh ${RERUN_SCRIPT}\` repeats this test.${needs}${needsFiles} Its timing will differ, so a rare failure may need several runs. It uses these files, which were copied from the tester's machine to \`${SCENARIO_DIRECTORY}\`:`,
     },
-    { quote: files.map(({ path }) => path) },
+    {
+      quote: [
+        ...files.map(({ path }) => path),
+        ...forms.map(({ path }) => `${path}: only the names of its variables`),
+      ],
+    },
     {
       text: 'Read these files before you share this directory. Quorate masks only the secrets that it recognises, and those listed under `secrets`. It replaces each with a placeholder such as `masked-1`, so if the service rejects that, put in a value of your own.',
     },

@@ -15,7 +15,7 @@ const USUAL_MODE = 0o644;
  * @param runArguments what follows `quorate run`, with paths relative to the copy's root
  */
 export function formatRerunScript(
-  { files, directories, images }: ProjectCopy,
+  { files, forms, directories, images }: ProjectCopy,
   runArguments: readonly string[],
 ): string {
   const restoring = [
@@ -23,6 +23,7 @@ export function formatRerunScript(
     ...files.map(({ path, storedAs, mode = USUAL_MODE }) =>
       ['restore', mode.toString(8), storedAs, `./${path}`].map(quoted).join(' '),
     ),
+    ...forms.map(({ path, storedAs }) => `borrow ${quoted(`./${path}`)} ${quoted(storedAs)}`),
     // `$work` is directly below the directory in which the script was started.
     ...images.map(
       (path) =>
@@ -49,6 +50,10 @@ trap 'exit 130' INT TERM
 cd "$work"
 
 restore() { mkdir -p "$(dirname "$3")"; cp "$copies/$2" "$3"; chmod "$1" "$3"; }
+borrow() {
+  [ -f "../$1" ] || { echo "This test needs $1, with values for the variables in $copies/$2." >&2; exit 2; }
+  mkdir -p "$(dirname "$1")"; cp "../$1" "$1"
+}
 ${restoring.join('\n')}
 
 "$quorate" run ${runArguments.map(quoted).join(' ')} --no-config --keep-logs "$logs" "$@"

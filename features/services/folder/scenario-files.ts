@@ -15,6 +15,8 @@ export interface ProjectFiles {
   /** The masked scenario and cluster files, by their paths. */
   readonly loaded: ReadonlyMap<string, string>;
   readonly named: readonly NamedFile[];
+  /** By the path of each file of variables. Their values are private, so the copy is only a form to fill in. */
+  readonly variableNames: ReadonlyMap<string, readonly string[]>;
   /** The directories that must exist, even without a file. */
   readonly workingDirectories: readonly string[];
   /** The paths of saved images, which are too large to copy. */
@@ -38,19 +40,22 @@ export interface ProjectCopy {
   /** The directory that holds all the files and working directories. The other paths are relative to it. */
   readonly root: string;
   readonly files: readonly CopiedFile[];
+  /** The files of variables, without values. */
+  readonly forms: readonly CopiedFile[];
   readonly directories: readonly string[];
   readonly images: readonly string[];
   readonly omitted: readonly OmittedFile[];
 }
 
 export function planProjectCopy(project: ProjectFiles): ProjectCopy {
-  const { loaded, workingDirectories, startEpochMs, mask } = project;
+  const { loaded, variableNames, workingDirectories, startEpochMs, mask } = project;
   const loadedPaths = [...loaded.keys()].map((path) => resolve(path));
   const named = project.named.filter(({ path }) => !loadedPaths.includes(path));
 
   // Scripts expect the scenario at the same place, whatever else is copied.
   const storedRoot = commonDirectory(loadedPaths.map((path) => dirname(path)));
-  const namedDirectories = [...named.map(({ path }) => path), ...project.images].map(dirname);
+  const namedPaths = [...named.map(({ path }) => path), ...variableNames.keys(), ...project.images];
+  const namedDirectories = namedPaths.map(dirname);
   const root = commonDirectory([storedRoot, ...namedDirectories, ...workingDirectories]);
   const copyOf = (path: string, text: string, mode?: number): CopiedFile => {
     const storedAs = relative(storedRoot, path).replace(LEADING_PARENTS, '(parent)/') + COPY_SUFFIX;
@@ -67,9 +72,12 @@ export function planProjectCopy(project: ProjectFiles): ProjectCopy {
     else omitted.push({ path: relative(root, path), why });
   }
 
+  const forms = [...variableNames].map(([path, names]) =>
+    copyOf(path, names.map((name) => `${name}=\n`).join('')),
+  );
   const directories = workingDirectories.map((path) => relative(root, path)).filter(Boolean);
   const images = project.images.map((path) => relative(root, path));
-  return { root, files, directories, images, omitted };
+  return { root, files, forms, directories, images, omitted };
 }
 
 /** A password that is a number has no quotes, but in JSON its placeholder needs them. */
@@ -78,8 +86,8 @@ function masked(path: string, text: string, mask: SecretMask): string {
   return path.endsWith('.json') ? replaced.replace(BARE_PLACEHOLDER, '"$&"') : replaced;
 }
 
-export function saveProjectCopy(target: string, { files }: ProjectCopy): void {
-  for (const { storedAs, text } of files) {
+export function saveProjectCopy(target: string, { files, forms }: ProjectCopy): void {
+  for (const { storedAs, text } of [...files, ...forms]) {
     const copy = join(target, storedAs);
     mkdirSync(dirname(copy), { recursive: true });
     replaceFile(copy, text);

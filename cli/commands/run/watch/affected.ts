@@ -5,11 +5,13 @@
 
 import { isAbsolute } from 'node:path';
 import { groupBy, unique } from '../../../../core/base/util/lists.ts';
+import { isInside } from '../../../../core/base/util/paths.ts';
 import type { PlannedRun } from '../../../../core/runner/planned-run.ts';
 import { fingerprint } from '../../../../core/scenario/fingerprint/fingerprint.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import type { ScenarioReport } from '../../../../report/reporter.ts';
 import { pluralize } from '../../../../report/text/units.ts';
+import { type InputsByScenario, pathsOf } from '../../../real-inputs.ts';
 import type { Selection } from '../../../selection/selection.ts';
 
 /** The fingerprint of each file that has run to its end -> whether it passed. */
@@ -22,6 +24,8 @@ export interface WatchState {
   readonly restarts: number;
   /** Counts code changes. Imports are not tracked, so any change affects every scenario that loads user code. */
   readonly codeChanges: number;
+  /** Has a path for each change. A loaded scenario does not include what its real programs read. */
+  readonly changedPaths: readonly string[];
 }
 
 const FINGERPRINT_LENGTH = 12;
@@ -40,11 +44,12 @@ export class AffectedRuns {
   constructor(
     private readonly fullSelection: Selection,
     private readonly state: WatchState,
+    inputs: InputsByScenario,
   ) {
     this.files = groupBy(fullSelection.runs, ({ scenario }) => scenario.file).map((runs) => ({
       name: runs[0]!.scenario.file,
       runs,
-      fingerprint: fingerprintOf(runs, state),
+      fingerprint: fingerprintOf(runs, state, inputs),
     }));
   }
 
@@ -76,9 +81,23 @@ export class AffectedRuns {
   }
 }
 
-function fingerprintOf(runs: readonly PlannedRun[], { restarts, codeChanges }: WatchState): string {
+function fingerprintOf(
+  runs: readonly PlannedRun[],
+  { restarts, codeChanges, changedPaths }: WatchState,
+  inputs: InputsByScenario,
+): string {
   const scenarios = unique(runs.map(({ scenario }) => scenario));
   const hasCode = scenarios.some(({ cluster }) => codeFilesOf(cluster).length > 0);
-  const inputs = [scenarios, runs.map(({ seed }) => seed), restarts, hasCode && codeChanges];
-  return fingerprint(inputs).slice(0, FINGERPRINT_LENGTH);
+
+  // The selection may have copies of the loaded scenarios.
+  const inputPaths = [...inputs].flatMap(([{ file }, ofScenario]) =>
+    file === scenarios[0]!.file ? pathsOf(ofScenario) : [],
+  );
+  const inputChanges = changedPaths.filter((path) =>
+    inputPaths.some((input) => isInside(path, input)),
+  );
+
+  const seeds = runs.map(({ seed }) => seed);
+  const facts = [scenarios, seeds, restarts, hasCode && codeChanges, inputChanges];
+  return fingerprint(facts).slice(0, FINGERPRINT_LENGTH);
 }

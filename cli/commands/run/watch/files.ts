@@ -1,12 +1,13 @@
 /** Watches the files that a run has read, and reports changes after a quiet period. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, resolve, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { isDynamicPattern } from 'tinyglobby';
+import { looksLikeOutput } from '../../../../core/base/output/marks.ts';
 import { unique } from '../../../../core/base/util/lists.ts';
-import { toPosixPath } from '../../../../core/base/util/paths.ts';
-import { isInKeptRun } from '../../../../core/scenario/kept-run-marker.ts';
+import { isInside, toPosixPath } from '../../../../core/base/util/paths.ts';
+import { isInKeptRun, KEPT_RUN_MARKER } from '../../../../core/scenario/kept-run-marker.ts';
 import type { WatchList } from './round.ts';
 
 /** Changes are batched, since an editor can save several files at once. */
@@ -17,6 +18,8 @@ export const NO_FILES: WatchList = {
   code: [],
   codeDirectories: [],
   conf: { directories: [], names: [] },
+  inputDirectories: [],
+  writableFiles: [],
   isIncomplete: false,
 };
 
@@ -61,7 +64,8 @@ export class WatchedFiles {
   }
 
   private get directories(): string[] {
-    return [...this.list.codeDirectories, ...this.list.conf.directories];
+    const { codeDirectories, conf, inputDirectories } = this.list;
+    return [...codeDirectories, ...conf.directories, ...inputDirectories];
   }
 
   ready(): Promise<void> {
@@ -78,6 +82,22 @@ export class WatchedFiles {
     if (code.includes(path)) return true;
     return (
       /\.[cm]?[jt]s$/.test(path) && codeDirectories.some((directory) => isInside(path, directory))
+    );
+  }
+
+  /** Whether a real program may have made the last change of this file, so that a rerun would cause the next. */
+  mayBeWrittenByRun(path: string, runEndEpochMs: number): boolean {
+    if (!this.list.writableFiles.includes(path)) return false;
+    return (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) <= runEndEpochMs;
+  }
+
+  /** A volume may be the whole project, in which Quorate's own outputs appear too. */
+  private isInInputDirectory(path: string): boolean {
+    return (
+      this.list.inputDirectories.some((directory) => isInside(path, directory)) &&
+      !statSync(path, { throwIfNoEntry: false })?.isDirectory() &&
+      !existsSync(resolve(dirname(path), KEPT_RUN_MARKER)) &&
+      !looksLikeOutput(path)
     );
   }
 
@@ -102,7 +122,11 @@ export class WatchedFiles {
   }
 
   private onFileEvent(path: string): void {
-    const mayBeInput = /\.ya?ml$/i.test(path) || this.isCode(path) || this.isConf(path);
+    const mayBeInput =
+      /\.ya?ml$/i.test(path) ||
+      this.isCode(path) ||
+      this.isConf(path) ||
+      this.isInInputDirectory(path);
     if (!this.files.has(path) && (!mayBeInput || isInKeptRun(path))) return;
 
     this.changed.add(path);
@@ -126,6 +150,8 @@ function joinLists(earlier: WatchList, latest: WatchList): WatchList {
       directories: join(({ conf }) => conf.directories),
       names: join(({ conf }) => conf.names),
     },
+    inputDirectories: join(({ inputDirectories }) => inputDirectories),
+    writableFiles: join(({ writableFiles }) => writableFiles),
     isIncomplete: latest.isIncomplete,
   };
 }
@@ -141,12 +167,6 @@ function rootOf(path: string): string {
 
 function nearestExisting(path: string): string {
   return existsSync(path) || dirname(path) === path ? path : nearestExisting(dirname(path));
-}
-
-function isInside(path: string, directory: string): boolean {
-  return (
-    path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep)
-  );
 }
 
 function isSkipped(name: string): boolean {

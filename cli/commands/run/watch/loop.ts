@@ -43,7 +43,14 @@ class Watch {
   private needsNewProcess = false;
   private args: readonly string[] = this.originalArgs;
   private requestedArgs: readonly string[] | undefined;
-  private readonly state = { verdicts: {} as Verdicts, restarts: 0, codeChanges: 0 };
+  private readonly state = {
+    verdicts: {} as Verdicts,
+    restarts: 0,
+    codeChanges: 0,
+    changedPaths: [] as string[],
+  };
+  /** Infinite while a round runs. */
+  private roundEndEpochMs = Infinity;
   private seed: number;
   private exitCode: number | undefined;
   private wake: () => void = () => {};
@@ -81,7 +88,9 @@ class Watch {
 
       this.args = this.requestedArgs ?? this.args;
       this.requestedArgs = undefined;
+      this.roundEndEpochMs = Infinity;
       await this.rounds.run(this.args, this.state);
+      this.roundEndEpochMs = Date.now();
       if (this.exitCode === undefined && this.requestedArgs === undefined) await this.idle();
     }
 
@@ -117,7 +126,12 @@ class Watch {
     this.wake();
   }
 
-  private onFilesChanged(files: readonly string[]): void {
+  private onFilesChanged(changed: readonly string[]): void {
+    const files = changed.filter(
+      (file) => !this.files.mayBeWrittenByRun(file, this.roundEndEpochMs),
+    );
+    if (files.length === 0) return;
+
     const names = files.map((file) => relative('', file)).sort();
     this.printStatus(`changed ${names.join(', ')}`);
     const isConfig = (file: string) =>
@@ -125,6 +139,7 @@ class Watch {
     const hasNewSettings = files.some(isConfig);
     const hasNewCode = files.some((file) => this.files.isCode(file));
 
+    this.state.changedPaths.push(...files);
     if (hasNewSettings) this.state.restarts++;
     if (hasNewCode) this.state.codeChanges++;
     if (hasNewSettings || hasNewCode) this.needsNewProcess = true;

@@ -11,6 +11,10 @@ export interface WatchList {
   readonly codeDirectories: readonly string[];
   /** A new file with one of these names, in one of these folders, would become part of a cluster. */
   readonly conf: { readonly directories: readonly string[]; readonly names: readonly string[] };
+  /** Volumes and images, in which any change counts. */
+  readonly inputDirectories: readonly string[];
+  /** The files that a real program may write by itself. Only a change between two rounds counts. */
+  readonly writableFiles: readonly string[];
   /** Set if a file has an error. What that file refers to is then missing from the lists. */
   readonly isIncomplete: boolean;
 }

@@ -1,0 +1,91 @@
+/**
+ * A value from a file of variables or from a Compose secret is private because of where it stands, whatever its name.
+ * So `SHOP_DB=Winter2026a` is masked, although nothing marks it as a password.
+ */
+
+import { compact } from '../../core/base/util/lists.ts';
+import { MIN_SECRET_LENGTH, mayBeSecret } from '../../core/base/util/secret-names.ts';
+import { allContainerLayers } from '../../core/plugin/declarations/programs.ts';
+import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
+import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
+import { imagePrograms } from '../../core/scenario/real-members.ts';
+import { readEnvFiles, type Variables, variablesInFiles } from './image/variable-files.ts';
+import type { InputFile, RunInputs } from './inputs.ts';
+
+/** A number with or without a unit, a version or an IP address. A longer number is rather a code. */
+const NUMBER = /^(\d{1,7}([a-z]{1,3}\b)?|v?\d{1,5}(\.\d{1,5}){1,3})$/i;
+const COMMON_VALUE =
+  /^(production|development|staging|testing|localhost|warning|verbose|enabled|disabled)$/i;
+const PLAIN_PATH = /^\.{0,2}(\/[a-z._-]+)+\/?$/;
+/** Captures the host of `db`, `db:5432` or `http://db:5432/`. */
+const ADDRESS = /^(?:\w+:\/\/)?([\w.-]+)(?::\d+)?\/?$/;
+
+/** The variables of each of the run's files of variables. */
+export function privateVariables(cluster: ClusterModel, { files }: RunInputs): Variables[] {
+  const standAlone = files.filter(({ hasVariables, text }) => hasVariables && text !== undefined);
+  return [
+    ...variablesInFiles(cluster),
+    ...standAlone.map(({ path }) => readEnvFiles([path], () => undefined)),
+  ];
+}
+
+/** The values to mask: all that are not plainly harmless, and each line of a longer one. */
+export function privateValues(cluster: ClusterModel, inputs: RunInputs): string[] {
+  const secretFiles = inputs.files.filter(({ path }) =>
+    cluster.secrets?.some(({ file }) => file === path),
+  );
+  const names = publicNames(cluster);
+  const variables = privateVariables(cluster, inputs).flatMap(Object.entries<string>);
+
+  const values = [
+    ...secretFiles.map(({ text = '' }) => text),
+    ...variables.flatMap(([name, value]) =>
+      isHarmless(value, names) && !mayBeSecret(name, '') ? [] : value,
+    ),
+  ];
+  return values
+    .flatMap((value) => value.split(/\r?\n/).map((line) => line.trim()))
+    .filter((line) => line.length >= MIN_SECRET_LENGTH && !PLAIN_PATH.test(line));
+}
+
+/** By the path of each file of variables. Of a `dotenv` file, a run uses only the variables that it refers to. */
+export function usedVariableNames(
+  scenario: ScenarioModel,
+  files: readonly InputFile[],
+): Map<string, string[]> {
+  const plans = imagePrograms(scenario.cluster).map(({ command }) => command.image);
+  const envFiles = plans.flatMap(allContainerLayers).flatMap((layer) => layer.envFiles);
+
+  const placeholders = findPlaceholders(JSON.stringify(scenario));
+  const referred = new Set(placeholders.map(({ name, field }) => name === 'dotenv' && field));
+  readEnvFiles(envFiles, (name) => void referred.add(name));
+
+  const namesIn = (path: string) => {
+    const isDotenv = plans.some(({ dotenv }) => dotenv === path) && !envFiles.includes(path);
+    const names = Object.keys(readEnvFiles([path], () => undefined));
+    return isDotenv ? names.filter((name) => referred.has(name)) : names;
+  };
+  const variableFiles = files.filter(({ hasVariables }) => hasVariables);
+  return new Map(variableFiles.map(({ path, text }) => [path, text ? namesIn(path) : []]));
+}
+
+/** The names that the cluster file shows anyway, and that a Compose file may have built from variables. */
+function publicNames(cluster: ClusterModel): string[] {
+  const inImages = imagePrograms(cluster).flatMap(({ command: { image } }) => [
+    image.reference,
+    ...allContainerLayers(image).flatMap(({ user, workdir, volumes }) => [
+      user,
+      workdir,
+      ...volumes.flatMap(({ source, target }) => [source, target]),
+    ]),
+  ]);
+  const ofHosts = cluster.hosts.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
+  return compact([...ofHosts, ...inImages]);
+}
+
+function isHarmless(value: string, names: readonly string[]): boolean {
+  const isPlain = (text: string) =>
+    NUMBER.test(text) || COMMON_VALUE.test(text) || names.some((name) => name.includes(text));
+  const isPlainAddress = (text: string) => isPlain(ADDRESS.exec(text)?.[1] ?? text);
+  return isPlain(value) || value.split(',').every(isPlainAddress);
+}
