@@ -82,6 +82,7 @@ export {
 export { allocateBytes } from '../simulator/kernel/byte-pool.ts';
 export { Encoder } from '../simulator/kernel/codec.ts';
 export { Decoder } from '../simulator/kernel/decoder.ts';
+export type { ByteSource } from '../simulator/kernel/page-store.ts';
 export type { PlainValue } from '../simulator/kernel/plain-value.ts';
 export { RandomStream } from '../simulator/kernel/random.ts';
 export { formatPlainSeconds } from '../simulator/kernel/time.ts';

@@ -93,6 +93,7 @@ function standInOptions(spec: RunSpecification, registry: Registry): MachineOpti
     hasRealNetwork: spec.cluster.network.isolated,
     hasRealDisk: spec.cluster.disk.isolated,
     createRelay: servingDeclaration(registry)?.createRelay,
+    pageStore: spec.pageStore,
   };
 }
 

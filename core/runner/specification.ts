@@ -2,6 +2,7 @@
 
 import type { ClusterModel, ScenarioModel } from '../scenario/model.ts';
 import type { PeerHost } from '../simulator/host/network/peers.ts';
+import type { PageStore } from '../simulator/kernel/page-store.ts';
 import type { ConsoleOptions } from './plugin-console.ts';
 
 export interface RunSpecification {
@@ -14,6 +15,8 @@ export interface RunSpecification {
   readonly outside: readonly OutsidePlan[];
   /** The hosts on which connections of external clients can originate. */
   readonly clientHosts?: readonly string[] | undefined;
+  /** Set only with real processes. Their hosts run inline, so it need not be cloned. */
+  readonly pageStore?: PageStore | undefined;
   /** The hosts of these roles record every call. */
   readonly recordedRoles?: readonly string[] | undefined;
   readonly console?: ConsoleOptions;

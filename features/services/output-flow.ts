@@ -22,7 +22,7 @@ const FLOOD_STEP = { share: 0.005, intervalMs: 250 };
 export class OutputFlow {
   private requestedReceipts = 0;
   private sentReceipts = 0;
-  private isFlooding = false;
+  isFlooding = false;
   /** When the current period of `FLOOD_START` began, and how much of its limit the process had used by then. */
   private periodStart = { share: 0, timeUs: 0 };
 

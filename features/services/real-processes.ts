@@ -35,6 +35,7 @@ import { openSharedNetwork } from './network/shared-network.ts';
 import { RealOutput } from './output.ts';
 import { OutputFlow } from './output-flow.ts';
 import { ProcessPacer } from './pace.ts';
+import { PageFile } from './page-file.ts';
 import { RealFaults } from './real-faults.ts';
 import { StallJudge } from './stalls/judge.ts';
 import { StartedCommands } from './started-commands.ts';
@@ -47,6 +48,7 @@ const KEEPER_ALLOWANCE_US = 500_000;
 export class RealProcesses {
   private readonly clock: RealTimeClock;
   readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
+  readonly pageFile = new PageFile();
   readonly commands = new StartedCommands();
   readonly faults = new RealFaults();
   readonly stalls: StallJudge;
@@ -109,6 +111,7 @@ export class RealProcesses {
 
   /** @param beforeRemoval called when the processes have ended, and their files still exist */
   async close(beforeRemoval?: () => void): Promise<void> {
+    this.pageFile.close();
     await this.disks?.mounts.haltAll();
     try {
       await this.network.close(beforeRemoval);
@@ -250,7 +253,10 @@ export class RealProcesses {
     const { name, host, pid } = source;
     const event = this.output.admit(raw, source, this.clock.wall());
     const { index } = this.cluster.hosts.find((plan) => plan.name === host)!;
-    this.clock.push(standInInput(index, name, { ...event, pid }));
+    const input = { ...event, pid };
+    if (input.kind === 'printed' && this.flows.get(raw.id)?.isFlooding)
+      this.pageFile.storeLines(input);
+    this.clock.push(standInInput(index, name, input));
     if (raw.kind === 'printed' && raw.wantsReceipt)
       this.flowOf(raw.id).onReceiptRequest(this.clock.wall());
   }

@@ -43,6 +43,7 @@ export function servicesMode(
     onScreen: asShownOnTerminal,
     pace,
     neighbours: [],
+    pageStore: processes.pageFile,
     withOwnLanes: (hosts, spec) =>
       withOutsideLanes(hosts, spec, (lane) => gateway.createGate(lane, [])),
     attach({ timelineRun, histories }) {

@@ -26,6 +26,7 @@ export interface RunMode extends TimelineMode {
   /** The external servers. If set, even to an empty list, the run also gets a lane for external clients. */
   readonly neighbours?: readonly NeighbourPlan[];
   readonly clientHosts?: RunSpecification['clientHosts'];
+  readonly pageStore?: RunSpecification['pageStore'];
   /** Returns the executor of all lanes, given that of the cluster's hosts. */
   withOwnLanes(hosts: Executor, spec: RunSpecification): Executor;
   /** Connects the mode to a run that is about to start. */

@@ -115,6 +115,7 @@ function createBlueprint(
     ...createRunSpecification(scenario, options.seed, mode.neighbours),
     console: { silentUntilUs: options.silentUntilUs, secrets: options.secrets },
     clientHosts: mode.clientHosts,
+    pageStore: mode.pageStore,
     recordedRoles: collectors.find(({ recordedRoles }) => recordedRoles)?.recordedRoles,
     keepsCallValues: collectors.some(({ keepsCallValues }) => keepsCallValues),
   };
@@ -190,6 +191,7 @@ function createCoordinator(
     lookahead: spec.lookahead,
     windows: options.windows ?? 'reach',
     keepTrace: keepsAll ? Number.POSITIVE_INFINITY : mode.maxKeptEvents,
+    pageStore: mode.pageStore,
     pace: mode.pace,
     inputs: mode.inputs,
     yieldToEventLoop: options.yieldToEventLoop,

@@ -2,6 +2,7 @@
 
 import type { Observation } from '../../base/observation.ts';
 import type { Lane } from '../kernel/lane.ts';
+import type { PageStore } from '../kernel/page-store.ts';
 import type { RandomStream } from '../kernel/random.ts';
 import type { HostClock } from './clock.ts';
 import type { ArmedFaults } from './control/armed-faults.ts';
@@ -55,6 +56,8 @@ export interface StandInOptions {
   /** Whether they have a disk of their own. */
   readonly hasRealDisk?: boolean | undefined;
   readonly createRelay: RelayFactory | undefined;
+  /** Takes the older part of a real process's log. */
+  readonly pageStore?: PageStore | undefined;
 }
 
 export interface ProcessStreams {

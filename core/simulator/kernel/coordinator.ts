@@ -31,6 +31,7 @@ import type { Lane } from './lane.ts';
 import { LaneHeap } from './lane-heap.ts';
 import type { LaneMessage } from './message.ts';
 import { canDrainNow, drainNow, outsideMicrotasks } from './microtasks.ts';
+import type { PageStore } from './page-store.ts';
 import type { Annotation, TraceRecord } from './trace.ts';
 import { TraceLog } from './trace-log.ts';
 
@@ -67,6 +68,7 @@ export interface CoordinatorOptions {
   readonly windows: WindowMode;
   /** Number of records to keep per lane: 0 for none, Infinity for all. */
   readonly keepTrace: number;
+  readonly pageStore?: PageStore | undefined;
   /** Ties virtual time to a clock. If unset, the run goes as fast as possible. */
   readonly pace?: Pacer | undefined;
   readonly inputs?: readonly LaneMessage[] | undefined;
@@ -111,7 +113,7 @@ export class Coordinator {
     private readonly timeline: Timeline,
     private readonly options: CoordinatorOptions,
   ) {
-    this.log = new TraceLog(options.lanes, options.keepTrace);
+    this.log = new TraceLog(options.lanes, options.keepTrace, options.pageStore);
     this.agenda = new LaneHeap(options.lanes);
     this.inboxes = Array.from({ length: options.lanes }, () => []);
     for (const message of options.inputs ?? []) this.route(message);

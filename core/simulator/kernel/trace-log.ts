@@ -4,6 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { type ByteSource, type PageStore, RESIDENT_BYTES } from './page-store.ts';
 import { RunningHash } from './running-hash.ts';
 import type { Annotation, TraceRecord } from './trace.ts';
 import { ALL_KINDS, type ReadPosition, type RecordSpan, TraceDecoder } from './trace-decoder.ts';
@@ -16,8 +17,8 @@ export class TraceLog {
   sealedUntil = 0;
 
   /** @param keep how many records per lane to retain for {@link merged}; dropped records are still hashed */
-  constructor(lanes: number, keep: number) {
-    this.lanes = Array.from({ length: lanes }, (_, lane) => new LaneLog(lane, keep));
+  constructor(lanes: number, keep: number, pageStore?: PageStore) {
+    this.lanes = Array.from({ length: lanes }, (_, lane) => new LaneLog(lane, keep, pageStore));
   }
 
   /** Appends a chunk of encoded records, and returns the records whose kind passes `wants`. */
@@ -108,12 +109,15 @@ class LaneLog {
   private readonly sum = new RunningHash();
   private pending: PendingRecord[] = [];
   private readonly blocks: Block[] = [];
+  /** The size of all blocks but the last. */
+  private fullBlockBytes = 0;
   sealed = 0;
   lastDroppedTime = -1;
 
   constructor(
     private readonly lane: number,
     private readonly keep: number,
+    private readonly pageStore: PageStore | undefined,
   ) {
     this.reader = new TraceDecoder(lane);
   }
@@ -173,6 +177,8 @@ class LaneLog {
     const { position } = this.reader;
     const block = new Block(position, last ? Math.max(BLOCK_BYTES, length) : length);
     this.blocks.push(block);
+    this.fullBlockBytes += last?.written.length ?? 0;
+    if (this.pageStore && this.fullBlockBytes > RESIDENT_BYTES) last?.evict(this.pageStore);
     while (this.blocks[1] && position.sequence - this.blocks[1].from.sequence >= this.keep) {
       this.lastDroppedTime = this.blocks[1].from.time;
       this.blocks.shift();
@@ -192,6 +198,7 @@ const BLOCK_BYTES = 65_536;
 /** Consecutive encoded records of a lane. */
 class Block {
   private bytes: Uint8Array;
+  private evicted: ByteSource | undefined;
   private length = 0;
 
   constructor(
@@ -219,10 +226,16 @@ class Block {
   }
 
   range(begin: number, end: number): Uint8Array {
-    return this.bytes.subarray(begin, end);
+    return (this.evicted ?? this.bytes).subarray(begin, end);
+  }
+
+  /** Call only when a later block takes the new records. */
+  evict(store: PageStore): void {
+    this.evicted = store.store(this.written);
+    if (this.evicted) this.bytes = new Uint8Array();
   }
 
   get written(): Uint8Array {
-    return this.bytes.subarray(0, this.length);
+    return this.range(0, this.length);
   }
 }

@@ -4,7 +4,9 @@ import type { Probe } from '../../plugin/declarations/define.ts';
 import type { HostProbe } from '../../simulator/host/control/control.ts';
 import {
   type AnsweredFile,
+  claim,
   type FileGrowth,
+  type LentLog,
   withGrowth,
 } from '../../simulator/host/control/file-answers.ts';
 import { withSplice } from '../../simulator/host/control/view-answers.ts';
@@ -59,9 +61,13 @@ export class ProbeMonitor {
     return monitored;
   }
 
-  private store(id: number, answer: TraceValue): void {
+  private store(id: number, given: TraceValue): void {
     const probe = this.probesById.get(id);
+    const answer = isLent(given)
+      ? (claim(probe?.answer as AnsweredFile, given) as unknown as TraceValue)
+      : given;
     if (!probe) return;
+
     if (probe.firstAnswer === undefined) probe.firstAnswer = answer;
     probe.answered = true;
     // A host may send only the difference from its previous answer, which is applied here.
@@ -105,6 +111,10 @@ export class ProbeMonitor {
     if (!this.probesById.delete(probe.id)) return;
     this.timeline.send(probe.host, { verb: 'unprobe', id: probe.id });
   }
+}
+
+function isLent(answer: TraceValue): answer is LentLog {
+  return Object.hasOwn(Object(answer), 'lentLog');
 }
 
 function isGrowth({ kind }: HostProbe, answer: TraceValue): answer is FileGrowth {

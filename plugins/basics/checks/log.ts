@@ -91,9 +91,9 @@ export const log = defineExpectation({
 
 /** Undefined if the whole log counts. */
 function newPartOf(answer: TraceValue | undefined): TraceValue | undefined {
-  const file = answer as { content: Uint8Array; oldBytes?: number };
+  const file = answer as { oldBytes?: number };
   if (file.oldBytes === undefined) return undefined;
-  return { ...file, content: file.content.subarray(file.oldBytes) };
+  return { ...file, start: file.oldBytes };
 }
 
 /** A log keeps its lines, so its check stays true. For `whenever`, each further line counts like a further host. */

@@ -7,6 +7,7 @@ import {
   textOf,
 } from '../../../core/plugin/index.ts';
 import {
+  type ByteSource,
   matchedLines,
   NearestLine,
   requiredParts,
@@ -16,6 +17,7 @@ import {
 
 const NEWLINE = 10;
 const LAST_LINES = 3;
+const CHUNK_BYTES = 1_048_576;
 /** Finds what might match a newline in a regular expression: a negated class, or any but the harmless escapes. */
 const MAY_SPAN_LINES = /\[\^|\\[^dwSbB\W]|\\b-|[^ -\uffff]|\(\?[^:=!<]/;
 
@@ -45,13 +47,19 @@ export class TextScan {
     this.nearestLines = new Map(parts.map((part) => [part, new NearestLine(part)]));
   }
 
-  /** `content` must begin with that of the last call. */
-  read(content: Uint8Array): void {
-    const fresh = content.subarray(this.readBytes);
-    const lines = textOf(fresh).split('\n');
-    this.rest = lines.pop() ?? '';
-    this.readBytes += fresh.lastIndexOf(NEWLINE) + 1;
-    for (const line of lines) this.add(line);
+  /** Reads from `start` on. Both must be as in the last call, but `content` may have grown. */
+  read(content: ByteSource, start = 0): void {
+    for (let chunkBytes = CHUNK_BYTES; ;) {
+      const from = start + this.readBytes;
+      const fresh = content.subarray(from, from + chunkBytes);
+      const lines = textOf(fresh).split('\n');
+      this.rest = lines.pop() ?? '';
+      this.readBytes += fresh.lastIndexOf(NEWLINE) + 1;
+      for (const line of lines) this.add(line);
+
+      if (fresh.length < chunkBytes) return;
+      if (lines.length === 0) chunkBytes *= 2;
+    }
   }
 
   /** A part of the text for which the matcher has the same result as for all of it. */
@@ -133,6 +141,14 @@ function isOfOneLine(text: string): boolean {
   return !testMatcher({ kind: 'contains', parts: [text] }, '\n\0');
 }
 
+interface ScannedFile {
+  readonly content?: ByteSource | string;
+  readonly synced?: ByteSource | string;
+  readonly origin?: ByteSource;
+  /** How many of the first bytes do not count. */
+  readonly start?: number;
+}
+
 /** The scans of each check, by the content from which the file has grown. */
 const scans = new WeakMap<object, WeakMap<object, TextScan>>();
 
@@ -143,20 +159,19 @@ export function scanAnswer(
   matcher: Matcher | undefined,
   part: 'content' | 'synced' = 'content',
 ): TextScan | undefined {
-  const file = (answer ?? {}) as Partial<Record<typeof part | 'origin', Uint8Array | string>>;
+  const file = (answer ?? {}) as ScannedFile;
   const given = file[part];
   if (given === undefined) return undefined;
 
   // A real host answers with text.
   const bytes = typeof given === 'string' ? new TextEncoder().encode(given) : given;
-  const origin = file.origin instanceof Uint8Array ? file.origin : undefined;
   const own = scans.get(options) ?? new WeakMap();
   scans.set(options, own);
 
   // A whole answer has a scan of its own, since it may be evaluated again after the file has grown.
-  const key = origin ?? (answer as object);
+  const key = file.origin ?? (answer as object);
   const scan = own.get(key) ?? new TextScan(matcher);
   own.set(key, scan);
-  scan.read(bytes);
+  scan.read(bytes, file.start);
   return scan;
 }

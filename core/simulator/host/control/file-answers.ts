@@ -1,5 +1,6 @@
 /** The answers about a watched file or log. A file that only grows is sent in parts, so that watching it takes linear time. */
 
+import type { ByteSource } from '../../kernel/page-store.ts';
 import type { File } from '../disk/file.ts';
 
 export type AnsweredFile = { readonly content: Uint8Array; readonly synced: Uint8Array };
@@ -51,4 +52,32 @@ export function withGrowth(
   content.set(appended, before.content.length);
   const synced = syncedPrefix === null ? before.synced : content.subarray(0, syncedPrefix);
   return { ...before, content, synced, origin: before.origin ?? before.content };
+}
+
+/**
+ * The answer for a log that is too long for memory. An answer must be plain data, so it has only a number, with which
+ * the timeline claims the content. Only a run with real processes evicts pages, and its hosts share the timeline's thread.
+ */
+export type LentLog = { readonly lentLog: number; readonly hasOnlyGrown?: boolean };
+
+const loans = new Map<number, ByteSource>();
+let lastLoan = 0;
+
+export function lend(file: File): LentLog {
+  loans.set(++lastLoan, file.snapshot());
+  return { lentLog: lastLoan };
+}
+
+/** On the timeline. `origin` means the same as for {@link withGrowth}. */
+export function claim(
+  before: { readonly content: ByteSource; readonly origin?: ByteSource } | null | undefined,
+  { lentLog: loan, hasOnlyGrown, ...facts }: LentLog,
+) {
+  const content = loans.get(loan);
+  loans.delete(loan);
+  return {
+    ...facts,
+    content,
+    origin: hasOnlyGrown ? (before?.origin ?? before?.content) : undefined,
+  };
 }

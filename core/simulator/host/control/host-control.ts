@@ -24,7 +24,7 @@ import { waitingPrograms } from '../terminal/waiting.ts';
 import { ArmedFaults } from './armed-faults.ts';
 import { CallFaults } from './call-faults.ts';
 import { type ArmedFault, type HostCommand, type HostProbe, originalTerminal } from './control.ts';
-import { contentOf } from './file-answers.ts';
+import { contentOf, lend } from './file-answers.ts';
 import { emitLateEvent } from './late-event.ts';
 import { Probes } from './probes.ts';
 
@@ -327,7 +327,7 @@ export class HostControl {
     if (!file) return null;
 
     const { newFromUs } = probe;
-    const answer = contentOf(file);
+    const answer = file.isEvicted ? lend(file) : contentOf(file);
     return newFromUs === undefined ? answer : { ...answer, oldBytes: file.sizeBefore(newFromUs) };
   }
 

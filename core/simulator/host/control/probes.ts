@@ -12,7 +12,7 @@ import type { Lane, LaneEvent } from '../../kernel/lane.ts';
 import type { File } from '../disk/file.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import type { HostCommand, HostProbe } from './control.ts';
-import { FileMark } from './file-answers.ts';
+import { FileMark, type LentLog } from './file-answers.ts';
 import { copyOf, isImmutable, isSameAnswer, spliceBetween } from './view-answers.ts';
 
 type Query = Extract<HostCommand, { verb: 'probe' }>;
@@ -88,6 +88,12 @@ export class Probes {
     if (change === 'none') return;
 
     monitor.mark = file && new FileMark(file);
+    if (file?.isEvicted && query.probe.kind === 'log') {
+      const lent = this.answer(query.probe) as LentLog;
+      monitor.last = undefined;
+      return this.report(query, { ...lent, hasOnlyGrown: change !== 'replaced' });
+    }
+
     if (
       change !== 'replaced' &&
       !monitor.writtenBack?.count &&

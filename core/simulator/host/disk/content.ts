@@ -1,10 +1,12 @@
 /** The bytes of a file, in pages. Zeros take no memory, and copies share their pages. */
 
 import { assert } from '../../kernel/assert.ts';
+import { type ByteSource, type PageStore, RESIDENT_BYTES } from '../../kernel/page-store.ts';
 import { isZeros } from '../../kernel/zeros.ts';
 
 const PAGE_BYTES = 65_536;
 const MIN_PAGE_BYTES = 256;
+const RESIDENT_PAGES = RESIDENT_BYTES / PAGE_BYTES;
 
 export type FileWrite =
   | { readonly kind: 'data'; readonly offset: number; readonly bytes: Uint8Array }
@@ -36,7 +38,7 @@ export function fitsInLastPage(size: number, length: number): boolean {
 export class PagedContent implements CachedContent<PagedContent> {
   size = 0;
   /** Missing pages, and bytes past the end of a short page, read as zeros. */
-  private pages: (Uint8Array | undefined)[] = [];
+  private pages: (ByteSource | undefined)[] = [];
   /** The only page that may be modified in place. All other pages are copy-on-write. */
   private writablePage: Uint8Array | undefined;
 
@@ -82,6 +84,21 @@ export class PagedContent implements CachedContent<PagedContent> {
     this.writablePage = copy.writablePage;
   }
 
+  /** Moves all pages but the last ones to `store`. Returns whether it has moved any. */
+  evict(store: PageStore): boolean {
+    let hasMoved = false;
+    for (let index = this.pages.length - RESIDENT_PAGES - 1; index >= 0; index--) {
+      const page = this.pages[index];
+      if (page === undefined) continue;
+
+      const stored = page instanceof Uint8Array && store.store(page);
+      if (!stored) break;
+      this.pages[index] = stored;
+      hasMoved = true;
+    }
+    return hasMoved;
+  }
+
   private put(index: number, start: number, bytes: Uint8Array): void {
     const page = this.pages[index];
     if (!page && isZeros(bytes)) return;
@@ -94,7 +111,7 @@ export class PagedContent implements CachedContent<PagedContent> {
     if (!page || page !== this.writablePage || end > page.length) {
       const wanted = Math.max(end, 2 * (page?.length ?? 0), MIN_PAGE_BYTES);
       this.writablePage = new Uint8Array(Math.min(wanted, PAGE_BYTES));
-      if (page) this.writablePage.set(page);
+      if (page) this.writablePage.set(page.subarray());
       this.pages[index] = this.writablePage;
     }
     this.writablePage!.set(bytes, start);
@@ -108,7 +125,7 @@ export class PagedContent implements CachedContent<PagedContent> {
       const page = tailBytes > 0 ? this.pages[last] : undefined;
       // A DataNode replaces its last checksum with each packet, which must not copy the page.
       if (page && page === this.writablePage)
-        page.fill(0, tailBytes, this.size - last * PAGE_BYTES);
+        this.writablePage.fill(0, tailBytes, this.size - last * PAGE_BYTES);
       else this.pages[last] = page?.subarray(0, tailBytes);
     }
     this.size = size;

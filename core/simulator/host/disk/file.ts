@@ -1,5 +1,6 @@
 /** A file of a simulated host. Its content is in memory, and volatile-file.ts says what a power loss leaves of it. */
 
+import type { ByteSource, PageStore } from '../../kernel/page-store.ts';
 import { fitsInLastPage, PagedContent } from './content.ts';
 import { VolatileFile } from './volatile-file.ts';
 
@@ -9,6 +10,7 @@ const MAX_CACHED_TEXT_BYTES = 65_536;
 const utf8 = new TextDecoder();
 
 export class File extends VolatileFile<PagedContent> {
+  declare protected readonly cached: PagedContent;
   owner = 'root';
   group = 'root';
   mode = 0o644;
@@ -23,6 +25,8 @@ export class File extends VolatileFile<PagedContent> {
   holders = 0;
   /** True if it was removed while open, so that its space is not free yet. */
   isRemoved = false;
+  /** True once a part of it has left memory. Reading all of it at once may then take too much. */
+  isEvicted = false;
   private cachedText: { readonly changes: number; readonly text: string } | undefined;
   /** When processes have written their output to it, and its size until then. Both ascend. */
   private readonly outputMarks: { readonly timeUs: number; readonly size: number }[] = [];
@@ -48,6 +52,20 @@ export class File extends VolatileFile<PagedContent> {
     this.cachedText =
       this.size > MAX_CACHED_TEXT_BYTES ? undefined : { changes: this.changes, text };
     return text;
+  }
+
+  /** Keeps only the tail of a long file in memory. As with Linux's cache, what leaves memory is written back first. */
+  evict(store: PageStore): void {
+    if (!this.cached.evict(store)) return;
+    this.isEvicted = true;
+    this.sync(this.dirtyCount);
+  }
+
+  /** The current content, which is read only on demand. */
+  snapshot(): ByteSource {
+    const copy = this.cached.upTo(this.size);
+    const { size } = copy;
+    return { length: size, subarray: (start = 0, end = size) => copy.read(start, end - start) };
   }
 
   /** Call before appending the output of a process. */

@@ -272,6 +272,9 @@ class StandIn {
       if (!event.bytes) sys[event.stream].write(`${line}\n`);
       this.listener?.onLine(line);
     }
+
+    const { pageStore } = sys.machine.options.standIns!;
+    if (pageStore) sys.process.log?.file.evict(pageStore);
   }
 
   /** A role's program can also run as a client, as in `run: Server --status`. */
