@@ -214,6 +214,7 @@ export {
   reportRejection,
   reportSimplification,
   reportUnseen,
+  reportUnseenFile,
   reportUsageError,
   trapBrokenPipe,
   watchCommand,

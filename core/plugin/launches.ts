@@ -124,6 +124,12 @@ export function reportSimplification(sys: System, name: string): void {
   reportGap(sys, { kind: 'simplified', name });
 }
 
+/** Call this if a command silently accepts that a file is missing, although a real daemon may have it. */
+export function reportUnseenFile(sys: System, path: string): void {
+  if ((sys as ProcessSystem).machine.table.hasHadRealDaemon)
+    reportGap(sys, { kind: 'unseen-file', host: sys.host.name, path });
+}
+
 /**
  * A tool that lists processes or sockets sees only the stand-ins of real processes. Call this with `wanted` if a search
  * has found nothing, and without it for a listing.

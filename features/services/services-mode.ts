@@ -10,6 +10,7 @@ import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import { observeIdleDiskFaults } from './disk/idle-faults.ts';
 import { findOutsideFiles, type OutsideFile } from './disk/outside-files.ts';
+import { SharedFiles } from './disk/shared-files.ts';
 import { observeLayerFiles, observeSparedData } from './disk/spared-data.ts';
 import { earlyEndHooks } from './early-end.ts';
 import { failOnExitAtStart, observeUnusableClients, watchRestartedMembers } from './exits.ts';
@@ -59,6 +60,8 @@ export function servicesMode(
       const starts = failOnExitAtStart(timelineRun, exits);
       const stepTimes = stalls.attach(timelineRun);
 
+      const sharedFiles = new SharedFiles(timelineRun, processes.commands);
+
       let setupEndUs = 0;
       let sinceEpochMs = Date.now();
 
@@ -96,6 +99,7 @@ export function servicesMode(
         afterSetup() {
           setupEndUs = timelineRun.timeline.now;
           if (timelineRun.scenario.cluster.disk.writeBack !== 'never') sinceEpochMs = Date.now();
+          sharedFiles.watchStarts(members);
           stalls.beginTimeline();
           processes.disks?.beginTimeline();
         },
@@ -107,6 +111,7 @@ export function servicesMode(
             { launches: processes.commands.allFirstLaunches, outsideFiles, sinceEpochMs },
             timelineRun,
           );
+          sharedFiles.observe();
           if (processes.disks) observeIdleDiskFaults(processes.disks, timelineRun);
           await starts.afterFinalChecks?.();
           if (members.lastStartUs > setupEndUs)

@@ -140,6 +140,11 @@ function describeGap(
         msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${gap.host}, nor their sockets`,
         msg`[gap-unseen-hint] Use a \`process\` check, or a real client from \`programs\`.`,
       ];
+    case 'unseen-file':
+      return [
+        msg`[gap-unseen-file] \`rm\` has removed nothing at ${gap.path}, since it does not see the files of the real processes on ${gap.host}`,
+        msg`[gap-unseen-file-hint] Declare a real program for that, such as \`Wipe: { command: 'rm -r "\${{ data }}"/*' }\`.`,
+      ];
     default:
       return undefined;
   }

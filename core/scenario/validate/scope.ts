@@ -38,6 +38,8 @@ import {
 } from './scope-context.ts';
 import { asList, checkName, entryOf, formatOneLine, reportNameTaken } from './shape.ts';
 
+const ONLY_IN_PROGRAMS = msg`[data-only-in-programs] a member's data directory is known only under \`programs\`. Declare one there that acts on it, and run that`;
+
 export class Scope implements ReadContext {
   readonly hosts: readonly string[];
   readonly roles: ReadContext['roles'];
@@ -143,7 +145,7 @@ export class Scope implements ReadContext {
   }
 
   absent(name: string): Text | undefined {
-    return this.#outOfScope.get(name);
+    return this.#outOfScope.get(name) ?? (name === 'data' ? ONLY_IN_PROGRAMS : undefined);
   }
 
   /** Records why the names that are local to `inner` are unavailable here. `absent` returns that as a hint. */

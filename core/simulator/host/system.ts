@@ -295,8 +295,11 @@ export interface ListenOptions {
   readonly address?: string;
   /** The maximum number of connections waiting to be accepted. Default: 50, as in Java. */
   readonly backlog?: number;
-  /** If true, `sockets` and `holders` omit the port. For one that the real software does not open. */
-  readonly isUnlisted?: boolean;
+  /**
+   * For a port that the real software does not open, but that its simulated Java clients need. `sockets` and `holders`
+   * omit it, and this is called when any other program connects.
+   */
+  readonly onForeignClient?: (() => void) | undefined;
 }
 
 export interface SocketConnectOptions {

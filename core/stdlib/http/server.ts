@@ -1,6 +1,12 @@
 /** An HTTP server on a simulated port. Its error responses and header order are those of Jetty. */
 
-import type { Connection, Listener, System, Timer } from '../../simulator/host/system.ts';
+import type {
+  Connection,
+  Listener,
+  ListenOptions,
+  System,
+  Timer,
+} from '../../simulator/host/system.ts';
 import { type HttpMessage, MessageReader, writeMessage } from './message.ts';
 
 export interface HttpRequest {
@@ -30,14 +36,10 @@ export interface HttpResponse {
 
 export type HttpHandler = (request: HttpRequest) => HttpResponse | Promise<HttpResponse>;
 
-export interface HttpServerOptions {
+export interface HttpServerOptions extends Pick<ListenOptions, 'onForeignClient'> {
   readonly port: number;
   /** The address to bind to. Defaults to `0.0.0.0`. */
   readonly address?: string | undefined;
-  /** If true, lists of the host's sockets omit the port. */
-  readonly isUnlisted?: boolean;
-  /** Called when a client closes its connection before a whole request, as a test of the port does. */
-  readonly onProbe?: () => void;
   /** The value of the `Server` response header. */
   readonly name?: string;
   /** If unset, a connection closes after one response. `label` and `key` name the time-out in failure reports. */
@@ -70,9 +72,12 @@ const NO_BYTES = new Uint8Array(0);
 
 /** @throws SystemError if the port cannot be opened */
 export function serveHttp(sys: System, options: HttpServerOptions, handler: HttpHandler): Listener {
-  const { port, address = '0.0.0.0', isUnlisted = false } = options;
+  const { port, address = '0.0.0.0', onForeignClient } = options;
   const accept = (connection: Connection) => serveConnection(sys, connection, options, handler);
-  return sys.net.listen(port, accept, { isUnlisted, ...(address !== '0.0.0.0' && { address }) });
+  return sys.net.listen(port, accept, {
+    onForeignClient,
+    ...(address !== '0.0.0.0' && { address }),
+  });
 }
 
 function serveConnection(
@@ -93,7 +98,6 @@ function serveConnection(
   let received = 0;
   let idle: Timer | undefined;
   let isOver = false;
-  let hasRequest = false;
   const end = () => {
     isOver = true;
     idle?.cancel();
@@ -121,7 +125,6 @@ function serveConnection(
     const request = requestOf(message, connection.remote.address);
     if (!request) return send(badMessage(400, 'No URI'));
 
-    hasRequest = true;
     let response: ReturnType<HttpHandler>;
     try {
       response = handler(request);
@@ -133,10 +136,7 @@ function serveConnection(
     else send(response);
   };
 
-  connection.onEnd = () => {
-    if (!hasRequest) options.onProbe?.();
-    end();
-  };
+  connection.onEnd = end;
   connection.onError = () => idle?.cancel();
   connection.onData = (bytes) => {
     waitForMore();

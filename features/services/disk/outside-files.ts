@@ -9,6 +9,7 @@ import { readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'nod
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
+import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import { entriesOf, isHarmlessFile } from '../image/layer-files.ts';
 import { statusOf } from '../image/root-paths.ts';
 import type { Launch, UsedPaths } from '../keeper/protocol.ts';
@@ -66,6 +67,24 @@ export function findOutsideFiles(
 }
 
 /**
+ * The files with content that have changed in the members' working directories. All hosts share these directories, and
+ * they outlive the run. Hidden directories are left out, since tools keep writing their caches there.
+ */
+export function findSharedFiles(
+  launches: readonly Launch[],
+  sinceEpochMs: number,
+  maxFiles: number,
+): OutsideFile[] {
+  const directories = unique(launches.flatMap(({ container, cwd }) => (container ? [] : cwd)));
+
+  return filesAt(directories, maxFiles, (name) => name.startsWith('.')).flatMap((path) => {
+    const status = statusOf(path);
+    const isNew = status?.isFile() && status.size > 0 && status.ctimeMs >= sinceEpochMs;
+    return isNew && !isHarmlessFile(path) ? { path, status, isHarmlessIfUnread: true } : [];
+  });
+}
+
+/**
  * A name does not tell a write-ahead log from a diagnostic one. But a file that nobody has read has changed no check.
  * Call at the end of the run. A file that is gone by then may have been read, and an empty one that is no log may be a
  * marker.
@@ -91,7 +110,11 @@ function pathsNamedBy({ command, args, env, files }: Launch): string[] {
 }
 
 /** Searches breadth first, so that a limit cuts off the depths of a large tree, and not a small one beside it. */
-function filesAt(places: readonly string[], maxFiles: number): string[] {
+function filesAt(
+  places: readonly string[],
+  maxFiles: number,
+  isSkipped: (directoryName: string) => boolean = () => false,
+): string[] {
   const paths = places.map((place) => resolve(place)).filter((path) => !KERNEL_PATH.test(path));
   const directories = new Set(paths.filter((path) => statusOf(`${path}/`)?.isDirectory()));
   const files = paths.filter((path) => !directories.has(path));
@@ -100,11 +123,15 @@ function filesAt(places: readonly string[], maxFiles: number): string[] {
   for (const directory of directories) {
     if (files.length + directories.size > maxFiles) break;
 
-    for (const entry of entriesOf(directory)) {
+    const entries = entriesOf(directory);
+    // Quorate writes the logs of this very run there.
+    if (entries.some(({ name }) => name === KEPT_RUN_MARKER)) continue;
+
+    for (const entry of entries) {
       const path = join(directory, entry.name);
+      const isSearched = !UNSEARCHED.includes(entry.name) && !isSkipped(entry.name);
       if (entry.isFile()) files.push(path);
-      else if (entry.isDirectory() && !UNSEARCHED.includes(entry.name) && !isCommon(directory))
-        directories.add(path);
+      else if (entry.isDirectory() && isSearched && !isCommon(directory)) directories.add(path);
     }
   }
   return files;

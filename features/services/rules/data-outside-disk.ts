@@ -12,6 +12,8 @@ declare module '../../../core/base/observation.ts' {
   interface Observations {
     /** The files that were written before a power failure, outside the isolated disk. */
     'files-spared': { host: string; paths: readonly string[]; isInContainer: boolean };
+    /** A member has started while its working directory had a file from this run, which was then used. */
+    'file-shared': { path: string };
   }
 }
 
@@ -42,6 +44,11 @@ export const dataOutsideDisk: Rule = {
         hint: msg`[add-volume] If a file holds the service's data, add its directory to \`volumes\`.`,
       };
     },
+
+    'file-shared': ({ path }) => ({
+      message: msg`[data-in-project] a member has restarted with ${path} from this run in its working directory, which all hosts and later runs share`,
+      hint: msg`[use-data-directory] Make the service keep its data in \`\${{ data }}\`, and delete the file.`,
+    }),
   },
 };
 
@@ -57,6 +64,11 @@ export function examples(): Example[] {
       shows: 'the directories of a container come first',
       observation: { ...spared, isInContainer: true, paths: ['/log/a', '/log/b', '/db/c'] },
       gives: { says: '`/log/a`, `/db/c` and `/log/b` outside its volumes' },
+    },
+    {
+      shows: 'a file in the working directory',
+      observation: { kind: 'file-shared', path: 'dump.rdb' },
+      gives: { says: 'restarted with dump.rdb' },
     },
     {
       shows: 'all data is on the disk',

@@ -18,7 +18,7 @@ import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { boundTo } from '../ipc/net-utils.ts';
 import { type AbsentRoutes, ignoredParameters, refusedRoute } from './absent-routes.ts';
 import { hasValidTicket } from './requestor.ts';
-import { policyOf, type TlsPolicy, tlsPortOf } from './tls-ports.ts';
+import { policyOf, type TlsPolicy, tlsAddressOf } from './tls-ports.ts';
 
 export type { HttpHandler, HttpRequest, HttpResponse };
 
@@ -91,19 +91,20 @@ export class HttpServer {
     const { sys } = this;
     const { port, extraPort, policy } = this.options;
 
-    const isUnlisted = this.isTlsOnly;
-    const onProbe = () => this.notePlainHttp();
+    const onForeignClient = this.isTlsOnly ? () => this.notePlainHttp() : undefined;
     for (const plainPort of extraPort === undefined ? [port] : [port, extraPort]) {
       this.listen(plainPort, (address) => {
-        const options = { port: plainPort, address, onError: serverError, isUnlisted, onProbe };
+        const options = { port: plainPort, address, onError: serverError, onForeignClient };
         return serveHttp(sys, options, (request) => this.serve(request));
       });
     }
 
     if (!policy || !policyOf(policy).includes('HTTPS')) return;
-    const tlsPort = tlsPortOf(sys, policy);
+    const tls = tlsAddressOf(sys, policy);
     const accept = (connection: Connection) => this.acceptTls(connection);
-    this.listen(tlsPort, () => sys.net.listen(tlsPort, accept));
+    this.listen(tls.port, () =>
+      sys.net.listen(tls.port, accept, tls.isLoopback ? { address: '127.0.0.1' } : {}),
+    );
   }
 
   private listen(port: number, open: (address: string | undefined) => Listener): void {

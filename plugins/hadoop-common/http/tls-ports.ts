@@ -38,15 +38,18 @@ export function policyOf({ conf, policyKey }: TlsPolicy): string {
   return conf.get(policyKey)?.trim().toUpperCase() ?? 'HTTP_ONLY';
 }
 
-/** The port of the most specific address key that has one, or else the release's default. */
-export function tlsPortOf(sys: System, policy: TlsPolicy): number {
+/** From the most specific address key that has a port, or else the release's default. */
+export function tlsAddressOf(
+  sys: System,
+  policy: TlsPolicy,
+): { port: number; isLoopback: boolean } {
   const { conf, addressKey, port, formerPort = port } = policy;
   const ids = policy.ids?.filter((id) => id !== undefined) ?? [];
 
   for (let count = ids.length; count >= 0; count--) {
     const address = conf.get([addressKey, ...ids.slice(0, count)].join('.')) ?? '';
     const [, digits] = /:(\d+)\s*$/.exec(address) ?? [];
-    if (digits) return Number(digits);
+    if (digits) return { port: Number(digits), isLoopback: /^\s*(localhost|127\.)/.test(address) };
   }
-  return isHadoop2(sys) ? formerPort : port;
+  return { port: isHadoop2(sys) ? formerPort : port, isLoopback: false };
 }

@@ -142,6 +142,7 @@ function startHttpServer(datanode: DataNode, rpcBean: () => Bean): void {
 
   const server = new HttpServer(sys, {
     port: datanode.settings.http.port,
+    bind: datanode.settings.http.host,
     extraPort: formerWebPort(sys, conf, datanode.settings.http.port),
     keytab,
     daemon: 'DataNode',

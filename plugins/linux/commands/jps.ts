@@ -4,7 +4,7 @@ import type { ProcessInfo } from '../../../core/plugin/internal.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { isJava, type JavaCommand, javaCommandOf, sortedProcesses } from '../lib/process-table.ts';
-import { markFoundAsJvms } from '../lib/signals.ts';
+import { markPids } from '../lib/signals.ts';
 
 const JPS_CLASS = 'jdk.jcmd/sun.tools.jps.Jps';
 const CLASS_PATH_OPTIONS = ['-cp', '-classpath'];
@@ -22,7 +22,11 @@ export const jps = command({
     const processes = sortedProcesses(sys).filter(
       (info) => isJava(info) && (info.user === sys.user || sys.user === 'root'),
     );
-    markFoundAsJvms(sys, processes);
+    markPids(
+      sys,
+      processes.map(({ pid }) => pid),
+      'jvm',
+    );
 
     for (const process of processes) {
       const { pid } = process;

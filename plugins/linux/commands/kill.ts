@@ -6,7 +6,7 @@ import { failureOf, NotModelled, UsageError } from '../lib/errors.ts';
 import { parseOptions } from '../lib/options.ts';
 import { commandName, sortedProcesses } from '../lib/process-table.ts';
 import {
-  markFoundAsJvms,
+  markPids,
   noteSharedPid,
   parseSignal,
   SIGNAL_OPTION,
@@ -94,7 +94,11 @@ export const pidof = command({
       return 1;
     }
     const shown = options.has('s') ? found.slice(0, 1) : found;
-    markFoundAsJvms(sys, shown);
+    markPids(
+      sys,
+      shown.map(({ pid }) => pid),
+      'jvm',
+    );
     sys.print(shown.map(({ pid }) => pid).join(' '));
     return 0;
   },

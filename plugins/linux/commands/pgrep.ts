@@ -16,7 +16,7 @@ import {
   listedItems,
   sortedProcesses,
 } from '../lib/process-table.ts';
-import { markFoundAsJvms, parseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
+import { markPids, parseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
 
 const USAGE_CODE = 2;
 
@@ -40,7 +40,11 @@ export const pgrep = command({
   },
   main(sys, options) {
     const found = searchProcesses(sys, 'pgrep', options);
-    markFoundAsJvms(sys, found);
+    markPids(
+      sys,
+      found.map(({ pid }) => pid),
+      'jvm',
+    );
 
     const entries = found.map((info) => entryOf(info, options));
     if (options.has('c')) sys.print(String(found.length));
@@ -100,10 +104,14 @@ function searchProcesses(sys: System, name: string, options: Options): ProcessIn
 
   if (found.length === 0) reportUnseen(sys, name, pattern);
 
-  // On a real host, a signal to the script would leave its JVM running.
+  // On a real host, a signal to the script would leave its JVM running. The script is the older one, and the child of its shell.
   const script = found.find((info) => {
     const [, jvmLine] = textsOf(info);
-    return jvmLine !== undefined && !matcher.test(jvmLine);
+    const [ownLine = ''] = commandLines(info);
+    const prefersScript = options.has('o') || parents.length > 0;
+    return (
+      jvmLine !== undefined && (!matcher.test(jvmLine) || (prefersScript && matcher.test(ownLine)))
+    );
   });
   if (script)
     reportSimplification(sys, `the separate JVM of ${script.program}, which this pattern misses,`);

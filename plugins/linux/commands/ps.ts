@@ -11,6 +11,7 @@ import { formatRow, type ProcessColumn, parseColumn } from '../lib/process-colum
 import { mentionPlaceholders, noteMissingFigures } from '../lib/process-figures.ts';
 import { arrangeAsForest } from '../lib/process-forest.ts';
 import { afterExec, commandName, listedItems, sortedProcesses } from '../lib/process-table.ts';
+import { markPids } from '../lib/signals.ts';
 
 const LONG = {
   forest: '|',
@@ -48,6 +49,11 @@ export const ps = rawCommand({
     if (options.all('o').length === 0) mentionPlaceholders(sys);
 
     let processes = selectedProcesses(sys, options);
+    markPids(
+      sys,
+      processes.map(({ pid }) => pid),
+      'either',
+    );
     if (options.all('p').length > 0) processes = processes.map((info) => afterExec(sys, info));
 
     if (!options.has('h')) printHeaders(sys, columns);

@@ -1,7 +1,7 @@
 /** rm: removes files, and with -r whole trees. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { reportSimplification } from '../../../core/plugin/internal.ts';
+import { reportSimplification, reportUnseenFile } from '../../../core/plugin/internal.ts';
 import { hasPermission } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
 import { strerror, UsageError } from '../lib/errors.ts';
@@ -50,7 +50,10 @@ function remove(sys: System, path: string, options: Options): number {
 
   const isLink = sys.disk.readLink(absolute) !== undefined;
   const stat = statOf(sys, path);
-  if (!stat && !isLink && isForced) return 0;
+  if (!stat && !isLink && isForced) {
+    reportUnseenFile(sys, path);
+    return 0;
+  }
   if (stat?.kind === 'directory' && !isLink && !isRecursive)
     return cannotRemove(sys, path, 'Is a directory');
 

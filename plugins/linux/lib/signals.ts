@@ -5,7 +5,6 @@ import {
   changeLaunchContext,
   launchContextOf,
   msg,
-  type ProcessInfo,
   processIdentityOf,
   type Signal,
 } from '../../../core/plugin/internal.ts';
@@ -45,11 +44,16 @@ export function sendSignal(sys: System, pid: number, choice: ParsedSignal): void
     throw new SystemError('ESRCH', `${pid}`);
 }
 
-const foundAsJvms = new WeakSet<object>();
+/** What a pid that a script has seen stands for. `jps`, `pgrep` and `pidof` find the JVM, but `$!` and `ps` may not. */
+type PidMeaning = 'jvm' | 'either';
 
-/** Records that `jps`, `pgrep` or `pidof` has printed these pids. For a script with a JVM, they find the JVM. */
-export function markFoundAsJvms(sys: System, found: readonly ProcessInfo[]): void {
-  for (const { pid } of found) foundAsJvms.add(processIdentityOf(sys, pid) ?? {});
+const meanings = new WeakMap<object, PidMeaning>();
+
+/** Records that these pids have been shown. Once a pid may stand for a script, it stays so. */
+export function markPids(sys: System, pids: readonly number[], meaning: PidMeaning): void {
+  for (const process of pids.map((pid) => processIdentityOf(sys, pid))) {
+    if (process && meanings.get(process) !== 'either') meanings.set(process, meaning);
+  }
 }
 
 /**
@@ -64,7 +68,7 @@ export function noteSharedPid(sys: System, pid: number, choice: ParsedSignal, is
   sys.caveat({
     notModelled: msg`[separate-jvm] The separate JVM of ${target.program}`,
     what: msg`[signal-misses-jvm] on a real host, a signal to the script's pid, such as $!, does not reach it; use pkill -f with its main class`,
-    isMinor: !isJob && foundAsJvms.has(processIdentityOf(sys, pid) ?? {}),
+    isMinor: !isJob && meanings.get(processIdentityOf(sys, pid)!) === 'jvm',
   });
 }
 

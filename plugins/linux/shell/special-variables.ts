@@ -3,6 +3,7 @@
 import { reportSimplification } from '../../../core/plugin/internal.ts';
 import { statOf } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
+import { markPids } from '../lib/signals.ts';
 import type { Command } from './ast.ts';
 import { enabledSetOptions, SET_OPTIONS } from './options.ts';
 import { newLexer } from './parser.ts';
@@ -16,7 +17,10 @@ const MACHINE = 'x86_64-pc-linux-gnu';
 const STATE: Readonly<Record<string, (shell: Shell) => Value>> = {
   '?': ({ status }) => String(status),
   $: ({ shellPid }) => String(shellPid),
-  '!': ({ lastBackgroundPid }) => lastBackgroundPid?.toString(),
+  '!': ({ sys, lastBackgroundPid: pid }) => {
+    if (pid !== undefined) markPids(sys, [pid], 'either');
+    return pid?.toString();
+  },
   '-': optionLetters,
   0: ({ name }) => name,
   _: ({ lastArgument }) => lastArgument,

@@ -72,11 +72,26 @@ function clusterWith(policy: string, more: object = {}) {
 
 test('plain HTTP is noted under HTTPS_ONLY, unless a Hadoop tool sends it', async () => {
   const curl = 'curl -sf http://m1:9870/jmx';
+  const hosts = { m1: { roles: ['NameNode'] }, m2: { roles: ['DataNode'] } };
+  const withClient = { ...clusterWith('HTTPS_ONLY'), hosts };
 
   expect(await caveatsOf(clusterWith('HTTPS_ONLY'), curl)).toContain('TLS (NameNode)');
   expect(await caveatsOf(clusterWith('HTTPS_ONLY'), 'nc -z m1 9870')).toContain('TLS (NameNode)');
+  expect(await caveatsOf(withClient, ': < /dev/tcp/m2/9864')).toContain('TLS (DataNode)');
   expect(await caveatsOf(clusterWith('HTTPS_ONLY'), 'hdfs fsck /')).not.toContain('TLS (NameNode)');
   expect(await caveatsOf(clusterWith('HTTP_AND_HTTPS'), curl)).not.toContain('TLS (NameNode)');
+});
+
+test('a DataNode binds its web ports to the addresses that it is given', async () => {
+  const local = {
+    'dfs.datanode.http.address': '127.0.0.1:9864',
+    'dfs.datanode.https.address': 'localhost:9865',
+  };
+  const probes = [9864, 9865].map((port) => `nc -z localhost ${port} && ! nc -z m1 ${port}`);
+
+  expect(await caveatsOf(clusterWith('HTTP_AND_HTTPS', local), ...probes)).not.toContain(
+    'TLS (DataNode)',
+  );
 });
 
 test('the policy decides which web ports are open', async () => {

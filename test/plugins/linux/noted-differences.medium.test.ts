@@ -80,8 +80,9 @@ test('a signal to the pid of zkCli.sh is noted', async () => {
 
 test('a pid of zkCli.sh leaves the run UNKNOWN, unless it is known to stand for the JVM', async () => {
   const cluster = { plugins: ['zookeeper'], hosts: { m1: { roles: ['QuorumPeerMain'] } } };
-  const start = step("bash -c 'sleep 60 | zkCli.sh > /dev/null & echo $! > /tmp/pid'; sleep 2");
   const isDoubted = async (pids: string) => {
+    const saving = pids.includes('/tmp/pid') ? 'echo $! > /tmp/pid' : '';
+    const start = step(`bash -c 'sleep 60 | zkCli.sh > /dev/null & ${saving}'; sleep 2`);
     const timeline = [start, step(`kill -9 $(${pids})`)];
     const { result } = await play({ cluster, timeline }, { executor: 'inline' });
     return result.caveats!.some(({ doubt }) => doubt);
@@ -89,6 +90,7 @@ test('a pid of zkCli.sh leaves the run UNKNOWN, unless it is known to stand for 
 
   expect(await isDoubted('cat /tmp/pid')).toBe(true);
   expect(await isDoubted("ps -ef | awk '/[z]kCli/ { print $2 }'")).toBe(true);
+  expect(await isDoubted('jps > /dev/null; cat /tmp/pid')).toBe(true);
   expect(await isDoubted('pgrep -f ZooKeeperMain')).toBe(false);
   expect(await isDoubted("jps | awk '/ZooKeeperMain/ { print $1 }'")).toBe(false);
 });

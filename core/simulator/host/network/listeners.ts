@@ -10,7 +10,7 @@ export interface ListeningSocket {
   /** Undefined for all addresses of the host. */
   readonly address: string | undefined;
   readonly backlog: number;
-  readonly isUnlisted: boolean;
+  readonly onForeignClient: (() => void) | undefined;
   /** Number of established connections that the process has not accepted yet. */
   waiting: number;
   readonly openedUs: number;

@@ -14,6 +14,8 @@ export interface Packet {
   readonly from: number;
   /** The sending process; 0 if the connection has none yet. */
   readonly pid: number;
+  /** Whether that process is a JVM. */
+  readonly isFromJvm?: boolean;
   /** True if the recipient is the end that initiated the connection. */
   readonly toInitiator: boolean;
   /** The packet's sequence number in this direction of the connection, starting at 0. */

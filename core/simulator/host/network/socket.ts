@@ -187,6 +187,7 @@ export class Socket implements Connection {
       connection: this.id,
       from: this.stack.lane.index,
       pid: this.owner.pid,
+      isFromJvm: this.owner.program.jvm,
       toInitiator: !this.initiator,
       number: this.sent++,
       offset: this.sentBytes,

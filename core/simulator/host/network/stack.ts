@@ -111,7 +111,7 @@ export class NetworkStack implements LocalNetwork {
     const bound = port === 0 ? this.freePort() : port;
     if (this.listeners.get(bound)) throw new SystemError('EADDRINUSE', `${this.hostName}:${bound}`);
 
-    const { backlog = DEFAULT_BACKLOG, isUnlisted = false } = options;
+    const { backlog = DEFAULT_BACKLOG, onForeignClient } = options;
     const address =
       options.address === undefined ? undefined : this.resolve(owner, options.address);
     if (address !== undefined && this.names.hostAt(address) !== this.self) {
@@ -124,7 +124,7 @@ export class NetworkStack implements LocalNetwork {
       accept,
       address,
       backlog,
-      isUnlisted,
+      onForeignClient,
       waiting: 0,
       openedUs: this.lane.now,
       lastAcceptedUs: new Map(),
@@ -310,6 +310,7 @@ export class NetworkStack implements LocalNetwork {
     listening.waiting++;
     this.machine.wake(listening.owner, () => {
       listening.waiting--;
+      if (!packet.isFromJvm) listening.onForeignClient?.();
       if (socket.state === 'open') listening.accept(socket);
     });
   }

@@ -78,7 +78,9 @@ function noteMovedPort({ control }: Host, process: Process, port: number): void 
 }
 
 function socketsOf({ net, table }: Host): readonly SocketInfo[] {
-  const listedPorts = net.listeners.ports.filter((port) => !net.listeners.get(port)!.isUnlisted);
+  const listedPorts = net.listeners.ports.filter(
+    (port) => !net.listeners.get(port)!.onForeignClient,
+  );
   const listening = listedPorts.map((port): SocketInfo => {
     const { owner, address, backlog } = net.listeners.get(port)!;
     const local = { address: address ?? '0.0.0.0', port };
@@ -96,8 +98,8 @@ function socketsOf({ net, table }: Host): readonly SocketInfo[] {
 }
 
 function holdersOf({ net, table }: Host, port: number): number[] {
-  const { owner: listener, isUnlisted } = net.listeners.get(port) ?? {};
-  if (isUnlisted) return [];
+  const { owner: listener, onForeignClient } = net.listeners.get(port) ?? {};
+  if (onForeignClient) return [];
 
   return [...table.living.values()]
     .filter(

@@ -37,6 +37,8 @@ export type Gap =
       readonly wanted?: string;
       readonly knownPorts: readonly number[];
     }
+  /** `rm -f` has found no such file on a host with a real daemon, whose files it does not see. */
+  | { readonly kind: 'unseen-file'; readonly host: string; readonly path: string }
   /** A command did not start, because one of its redirections failed. */
   | { readonly kind: 'redirect'; readonly argv: readonly string[] }
   /** The simulated clock of a host with a real process was set. */

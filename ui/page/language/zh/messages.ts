@@ -1073,6 +1073,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'volume-forms': '`/PATH`、`tmpfs:/PATH`、`./SOURCE:/PATH` 或 `./SOURCE:/PATH:ro`',
   'data-in-layer': '{1} 上的一个容器在它的卷之外写入了 {2}，断电不会使那里丢失任何内容',
   'overdue-server': '故障已经结束一分多钟。请查看它的日志。',
+  'data-in-project':
+    '一个成员重启时，工作目录中有本次运行写入的 {1}；所有主机和以后的运行都共用这个目录',
+  'use-data-directory': '请让服务把数据保存在 `${{ data }}` 中，并删除该文件。',
   'add-volume': '如果某个文件保存着服务的数据，请把它所在的目录加入 `volumes`。',
   'one-user-in-image':
     '如果它是在切换用户或更改文件所有者时失败的，请把 `user` 设为运行该服务的用户：这里的容器只有一个用户。',
@@ -1584,6 +1587,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   course: '课程',
   'default-fixed-write': '默认值是固定的：请直接写出它',
   'default-map-type': '默认值，或带有 `type` 和 `default` 的映射',
+  'data-only-in-programs':
+    '成员的数据目录只能在 `programs` 中使用。请在那里声明一个操作它的程序，然后运行它',
   'define-let-earlier': '请在前面的步骤中用 `let` 或 `as` 定义它',
   'write-printed-host': '要使用它打印的主机，请写 `"${{ {1}.stdout }}"`',
   'role-holds-no': '`{1} of {2}`（{3} 不持有这类东西）',
@@ -1925,6 +1930,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'gap-simplified': '{1} 未建模，所以真实主机可能给出不同的结果',
   'gap-simplified-hint': '请修改命令；如果结果无关紧要，可用 `without` 豁免这条提示。',
   'gap-unseen': '`{1}` 看不到 {2} 上的真实进程及其套接字',
+  'gap-unseen-file': '`rm` 没有在 {1} 删除任何内容，因为它看不到 {2} 上真实进程的文件',
+  'gap-unseen-file-hint':
+    '请为此声明一个真实程序，例如 `Wipe: { command: \'rm -r "${{ data }}"/*\' }`。',
   'gap-unseen-hint': '请使用 `process` 检查，或 `programs` 中的真实客户端。',
   'set-clock-elsewhere': '请在不运行真实进程的主机上设置时钟。',
   'gap-directory': '{1} 总是在自己的目录中启动，因此 `dir` 对它不起作用',
