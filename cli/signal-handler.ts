@@ -1,16 +1,27 @@
-/** Handles Ctrl-C and SIGTERM: the first signal stops the run, the second ends the process. */
+/** Handles Ctrl-C, SIGTERM and SIGHUP: the first request stops the run, and the second ends the process. */
 
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { SIGNAL_EXIT, type StopSignal } from '../report/exit-code.ts';
 
 /** Ctrl-Break counts as SIGTERM on Windows, which has no SIGTERM of its own. */
-const SIGNALS = ['SIGINT', 'SIGTERM', ...(process.platform === 'win32' ? ['SIGBREAK'] : [])];
+const SIGNALS: Readonly<Record<string, StopSignal>> = {
+  SIGHUP: 'SIGHUP',
+  SIGINT: 'SIGINT',
+  SIGTERM: 'SIGTERM',
+  ...(process.platform === 'win32' && { SIGBREAK: 'SIGTERM' }),
+};
+/** One request often arrives twice: a terminal or `timeout` signals the whole group, and npm forwards its own signal. */
+const SAME_REQUEST_MS = 1_000;
 
 export class SignalHandler {
   signal: StopSignal | undefined;
 
-  private readonly listeners = SIGNALS.map(
-    (name) => [name, () => this.received(name === 'SIGINT' ? name : 'SIGTERM')] as const,
+  private readonly controller = new AbortController();
+  /** Aborted by the first signal. */
+  readonly abortSignal: AbortSignal = this.controller.signal;
+  private isNextSignalFatal = false;
+  private readonly listeners = Object.entries(SIGNALS).map(
+    ([name, signal]) => [name, () => this.received(signal)] as const,
   );
 
   constructor(public onSignal: () => void = () => {}) {
@@ -34,8 +45,19 @@ export class SignalHandler {
   }
 
   private received(signal: StopSignal): void {
-    if (this.signal) process.exit(SIGNAL_EXIT[signal]);
+    if (this.isNextSignalFatal) process.exit(SIGNAL_EXIT[signal]);
+    if (this.signal) return;
+
     this.signal = signal;
+    void this.ignoreRepeats();
+    this.controller.abort();
     this.onSignal();
+  }
+
+  private async ignoreRepeats(): Promise<void> {
+    await setTimeout(SAME_REQUEST_MS, undefined, { ref: false });
+    // If the thread has been busy, Node has yet to dispatch a repeat that arrived in time.
+    await setImmediate();
+    this.isNextSignalFatal = true;
   }
 }

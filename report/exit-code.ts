@@ -1,15 +1,19 @@
 /**
  * Exit codes: 0 success; 1 an expectation or invariant failed; 2 invalid input, or nothing matched;
- * 3 a defect in code; 130 and 143 after a signal. The highest of 3, 2, 1 wins.
+ * 3 a defect in code; 129, 130 and 143 after a signal. The highest of 3, 2, 1 wins.
  */
 
 import { exitCodeForError } from '../core/base/errors/table.ts';
 import type { ScenarioReport } from './reporter.ts';
 
-export type StopSignal = 'SIGINT' | 'SIGTERM';
+export type StopSignal = 'SIGHUP' | 'SIGINT' | 'SIGTERM';
 
 export const USAGE_EXIT = 2;
-export const SIGNAL_EXIT: Readonly<Record<StopSignal, number>> = { SIGINT: 130, SIGTERM: 143 };
+export const SIGNAL_EXIT: Readonly<Record<StopSignal, number>> = {
+  SIGHUP: 129,
+  SIGINT: 130,
+  SIGTERM: 143,
+};
 
 export function exitCodeForRun(
   scenarios: readonly ScenarioReport[],

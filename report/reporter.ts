@@ -81,7 +81,7 @@ export type { DeterminismReport, ScenarioRef, ScenarioReport };
 export interface RunSummary {
   readonly passed: boolean;
   readonly exitCode: number;
-  readonly interrupted: 'SIGINT' | 'SIGTERM' | undefined;
+  readonly interrupted: 'SIGHUP' | 'SIGINT' | 'SIGTERM' | undefined;
   readonly wallTimeMs: number;
   readonly scenarios: readonly ScenarioReport[];
   /** Selected scenarios that did not start, because of `--bail` or an interruption. */

@@ -1,8 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { start } from '../support/cli.ts';
+import { missingTerminal, RealTerminal } from '../support/real-terminal.ts';
+import { tempProject } from '../support/temp-project.ts';
 
 const TICKS = ['run', 'test/fixtures/scenarios/ticks.yaml'];
 const PASSES = 'test/fixtures/scenarios/passes.yaml';
@@ -10,6 +12,7 @@ const PASSES = 'test/fixtures/scenarios/passes.yaml';
 test.each([
   ['SIGINT', 130, 'threads'],
   ['SIGTERM', 143, 'inline'],
+  ['SIGHUP', 129, 'inline'],
 ] as const)('%s ends the run with %i and a partial report, %s', async (signal, code, executor) => {
   const run = start([...TICKS, PASSES, '--executor', executor, '-j', '1']);
   await run.heard('ticking');
@@ -38,6 +41,19 @@ test('an interrupted run still writes a complete JSON report', async () => {
   });
 });
 
+test.skipIf(missingTerminal())(
+  'a run whose terminal is closed still writes its report',
+  async () => {
+    const { root, read } = tempProject({});
+    const reporters = ['--reporter', 'pretty', '--reporter', `json=${root}/report.json`];
+    const terminal = new RealTerminal([...TICKS, '--executor', 'inline', ...reporters]);
+    await terminal.shows('ticking').finally(() => terminal.close());
+
+    const report = await vi.waitFor(() => JSON.parse(read('report.json')), { timeout: 60_000 });
+    expect(report).toMatchObject({ exitCode: 129, interrupted: 'SIGHUP' });
+  },
+);
+
 test('one SIGTERM stops a program that loops, and the report is written', async () => {
   const run = start(
     ['run', 'test/fixtures/scenarios/loops.yaml', '--executor', 'inline', '--reporter', 'json'],
@@ -52,14 +68,30 @@ test('one SIGTERM stops a program that loops, and the report is written', async 
   expect(JSON.parse(stdout).scenarios).toMatchObject([{ interrupted: true, passed: false }]);
 });
 
-test('a second Ctrl-C exits immediately, even while a program loops', async () => {
-  const run = start(['run', 'test/fixtures/scenarios/loops.yaml'], {
-    QUORATE_WATCHDOG_SECONDS: '600',
+/** Runs a scenario with a reporter whose `onRunEnd` has this body. */
+function startWithEnding(body: string) {
+  const { root } = tempProject({
+    'reporter.mjs': `export default () => ({ onRunEnd() { ${body} } });`,
   });
-  await run.heard('spinning');
+  const reporters = ['--reporter', `${root}/reporter.mjs=${root}/unused`, '--reporter', 'json'];
+  return start([...TICKS, '--executor', 'inline', ...reporters]);
+}
+
+test('a repeated signal is the same request, even if the process is too busy to notice it within a second', async () => {
+  const run = startWithEnding(`
+    process.kill(process.pid, 'SIGTERM');
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_100);
+    return new Promise((resolve) => process.once('SIGTERM', resolve));`);
+  await run.heard('ticking');
   run.child.kill('SIGINT');
-  run.child.kill('SIGINT');
-  // The system may deliver two signals of one kind as one.
+  const { code, stdout } = await run.ended;
+  expect(code).toBe(130);
+  expect(JSON.parse(stdout)).toMatchObject({ interrupted: 'SIGINT' });
+});
+
+test('a later signal ends a process that does not stop', async () => {
+  const run = startWithEnding('return new Promise(() => setInterval(() => {}, 1_000));');
+  await run.heard('ticking');
   const again = setInterval(() => run.child.kill('SIGINT'), 50);
   const { code } = await run.ended;
   clearInterval(again);

@@ -152,7 +152,7 @@ function setEnvironment(variables: NodeJS.ProcessEnv): () => void {
 
 /** Commands install signal listeners and never remove them, because their process normally exits. */
 function signalListeners(): (readonly [NodeJS.Signals, () => void])[] {
-  const signals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGBREAK'];
+  const signals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK'];
   return signals.flatMap((signal) =>
     process.listeners(signal).map((listener) => [signal, listener as () => void] as const),
   );

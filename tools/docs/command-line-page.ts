@@ -61,9 +61,9 @@ const EXITS = `## Exit statuses
 | 1 | a check failed, or an invariant was violated |
 | 2 | a flag or file is invalid, or no scenario matched |
 | 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a run reached a limit. \`assess\` and \`rehearse\` report such a run as UNKNOWN, and exit with 1 |
-| 130, 143 | stopped by Ctrl-C or SIGTERM; the report contains the results so far |
+| 129, 130, 143 | stopped by SIGHUP, Ctrl-C or SIGTERM; the report contains the results so far |
 
-If several apply, the highest of 3, 2 and 1 is used. A second Ctrl-C exits immediately. A command's section lists the statuses that mean something else there.
+If several apply, the highest of 3, 2 and 1 is used. Signals within a second of the first are one request to stop, and a later one exits immediately. A command's section lists the statuses that mean something else there.
 
 A report, trace or patch overwrites an earlier file only once it is complete, and never overwrites an input.
 `;

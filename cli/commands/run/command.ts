@@ -50,7 +50,7 @@ Exit status:
   1  a scenario failed
   2  invalid input, or no scenario matches
   3  an internal or plugin error, or a limit was reached
-  130, 143  interrupted by Ctrl-C or SIGTERM
+  129, 130, 143  interrupted by SIGHUP, Ctrl-C or SIGTERM
 `;
 
 export const addRun: AddCommand = (program, lazy) =>

@@ -32,7 +32,7 @@ Exit status:
   1  a check or an invariant failed (FAIL), or a claim was not proved (UNKNOWN)
   2  invalid input, or a port is in use
   3  an internal or plugin error, or a limit was reached
-  130, 143  a second Ctrl-C or SIGTERM
+  129, 130, 143  another signal, over a second after the first
 `;
 
 export const addServe: AddCommand = (program, lazy) =>

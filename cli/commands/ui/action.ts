@@ -16,6 +16,7 @@ import { formatNote } from '../../../report/text/style.ts';
 import { pluralize } from '../../../report/text/units.ts';
 import { buildWebPage } from '../../../report/web/page.ts';
 import { CommandOutput } from '../../output/command-output.ts';
+import { SignalHandler } from '../../signal-handler.ts';
 import { NO_FILES, WatchedFiles } from '../run/watch/files.ts';
 import { removeSolutions } from './homework.ts';
 import { openBrowser } from './open-browser.ts';
@@ -165,9 +166,7 @@ async function serve(
     page.print([formatNote('no browser could be started', page.style)]);
   }
 
-  return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(0));
-  });
+  return new Promise((resolve) => new SignalHandler(() => resolve(0)));
 }
 
 function problemNotes({ problems }: PageFiles, { style }: CommandOutput): string[] {
