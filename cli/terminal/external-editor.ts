@@ -1,16 +1,16 @@
 /** Opens a text in the editor that the user has chosen in `$VISUAL` or `$EDITOR`. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { createTempDirectory } from '../../core/workers/temp-directory.ts';
 
 const IS_WINDOWS = process.platform === 'win32';
 
 /** Returns the new text, or undefined if it is unchanged or the editor fails. @throws QuorateError shell/no-editor */
 export function editText(name: string, text: string, fallbackEditor: string): string | undefined {
-  using directory = mkdtempDisposableSync(join(tmpdir(), 'quorate-edit-'));
+  using directory = createTempDirectory('edit');
   const file = join(directory.path, name.replace(/[^\p{L}\p{N}._-]/gu, '_'));
   writeFileSync(file, text);
 

@@ -78,9 +78,7 @@ export class KeeperLink {
   /** Explains an end that the run did not ask for. */
   async endError(): Promise<QuorateError> {
     const why = (await this.failure) ?? 'it received a signal';
-    let remedy = NO_REMEDY;
-    if (/signal|SIGKILL|Killed/.test(why)) remedy = 'Check that nothing kills it.';
-    if (why.includes(this.directory)) remedy = 'Set TMPDIR to a writable directory.';
+    const remedy = /signal|SIGKILL|Killed/.test(why) ? 'Check that nothing kills it.' : NO_REMEDY;
     return new QuorateError('services/keeper-ended', { why, remedy });
   }
 

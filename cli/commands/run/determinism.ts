@@ -4,8 +4,7 @@
  */
 
 import { execFile } from 'node:child_process';
-import { mkdtempDisposable, readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
@@ -20,6 +19,7 @@ import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
+import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import type { DeterminismReport, ScenarioReport } from '../../../report/reporter.ts';
 import type { JsonReport } from '../../../report/reporters/json.ts';
@@ -177,7 +177,7 @@ async function pluginsByProgram({ cluster }: ScenarioModel): Promise<ReadonlyMap
 }
 
 async function inSecondProcess(run: PlannedRun, withTrace: boolean): Promise<VariantRun> {
-  await using directory = await mkdtempDisposable(join(tmpdir(), 'quorate-'));
+  using directory = createTempDirectory('trace');
   const trace = join(directory.path, 'trace.jsonl');
   const main = fileURLToPath(compiledModule('cli/main.js'));
   const parameters = [...replayArguments(run), '--no-config'];

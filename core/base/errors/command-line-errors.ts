@@ -111,6 +111,10 @@ export const COMMAND_LINE_ERRORS = {
     message: '`{path}` cannot be written: {why}',
     hint: 'Check that you can write to the directory, and that the disk has free space.',
   },
+  'command-line/no-tmpdir': {
+    message: 'cannot write to the temporary directory {path}: {why}',
+    hint: 'Set `TMPDIR` to a writable directory with free space.',
+  },
   'command-line/output-is-input': {
     message: '`{path}` is an input of this command, so it was not overwritten',
     hint: 'Choose another file or directory for the output.',

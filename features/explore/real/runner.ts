@@ -1,7 +1,6 @@
 /** Runs storms with real processes. Such a run cannot be repeated, so its logs are kept until it has been judged. */
 
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withWriteErrors } from '../../../core/base/output/write-file.ts';
 import { unique } from '../../../core/base/util/lists.ts';
@@ -12,6 +11,7 @@ import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { createLogDirectory } from '../../real/machine/kept-logs.ts';
 import type { RunPool } from '../../run/pool/run-pool.ts';
@@ -51,7 +51,7 @@ export type StormRunOptions = NonNullable<Parameters<TrialRunner['run']>[1]> & {
 export class RealTrialRunner extends TrialRunner {
   /** A finding's page shows this name to readers who do not know what a storm is. */
   protected override readonly scenarioFileName = '(fault test).yaml';
-  private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
+  private readonly scratch = createTempDirectory('explore').path;
   private readonly loaderOf = new WeakMap<ScenarioModel, () => Promise<LoadedFiles>>();
   readonly capacity = new Capacity();
   private activeRuns = 0;

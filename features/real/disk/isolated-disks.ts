@@ -1,8 +1,7 @@
 /** Isolated disks: the run's handle to its file server (`server/main.ts`), which gives each host a disk. */
 
 import type { ChildProcess, StdioOptions } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
@@ -10,6 +9,7 @@ import type { Note } from '../../../core/result/note.ts';
 import { notesOn } from '../../../core/rules/judge.ts';
 import type { ClusterModel, ScenarioModel } from '../../../core/scenario/model.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
+import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { waitForExitError } from '../machine/exit-error.ts';
 import { loaderAssignments } from '../machine/programs.ts';
 import { REAL_RULES } from '../rules/index.ts';
@@ -63,7 +63,8 @@ export class IsolatedDisks {
     seed: number,
     spawnAsRoot: RootSpawner,
   ): Promise<IsolatedDisks> {
-    const disks = new IsolatedDisks(createDirectory(), cluster, seed, spawnAsRoot);
+    const directory = realpathSync(createTempDirectory('disk').path);
+    const disks = new IsolatedDisks(directory, cluster, seed, spawnAsRoot);
     const ready = new Promise<undefined>((resolve) => {
       disks.onReady = () => resolve(undefined);
     });
@@ -176,16 +177,6 @@ export class IsolatedDisks {
 
   private removeDirectory(): void {
     rmSync(this.directory, { recursive: true, force: true });
-  }
-}
-
-/** @throws QuorateError real/no-disk */
-function createDirectory(): string {
-  try {
-    return realpathSync(mkdtempSync(join(tmpdir(), 'quorate-disk-')));
-  } catch (error) {
-    const remedy = 'Set TMPDIR to a writable directory.';
-    throw new QuorateError('real/no-disk', { why: (error as Error).message, remedy });
   }
 }
 

@@ -6,11 +6,11 @@
 
 import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { loginEnvironment } from '../../../core/simulator/host/host.ts';
+import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { waitForExitError } from './exit-error.ts';
 import { searchPath } from './programs.ts';
 import { type Mounts, makeRoot, sandboxArguments } from './sandbox.ts';
@@ -53,7 +53,7 @@ export class IsolatedNetwork {
 
   /** @throws QuorateError real/no-isolation */
   static async open(): Promise<IsolatedNetwork> {
-    const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-real-')));
+    const directory = realpathSync(createTempDirectory('real').path);
     const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
     const holder = spawnDetached(
       'unshare',

@@ -1,9 +1,9 @@
 /** Generates certificates for one `quorate serve` run: a CA, and the server and client certificates that it signs. */
 
 import { createSign, generateKeyPairSync, type KeyObject } from 'node:crypto';
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { type Certificate, writeCertificate } from '../../../core/zookeeper/tls/certificate.ts';
 import { pemOf } from '../../../core/zookeeper/tls/key-store.ts';
 import type { TlsIdentity } from './user-store.ts';
@@ -53,7 +53,7 @@ export function writePrivatePemFiles(
   files: Readonly<Record<string, string>>,
 ): Record<string, string> {
   if (Object.keys(files).length === 0) return {};
-  const directory = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
+  const directory = createTempDirectory('tls').path;
   return Object.fromEntries(
     Object.entries(files).map(([name, text]) => {
       const path = join(directory, `${name}.pem`);

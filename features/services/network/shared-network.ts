@@ -1,5 +1,6 @@
 /** `network: { isolated: false }`: all real processes share this machine's loopback interface, and one keeper. */
 
+import { checkTempDirectory } from '../../../core/workers/temp-directory.ts';
 import type { IsolatedDisks } from '../../real/disk/isolated-disks.ts';
 import { spawnDetached } from '../../real/machine/isolated-network.ts';
 import { connectString } from '../../serve/endpoints.ts';
@@ -9,6 +10,9 @@ import { asOwnUser } from './namespaces.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
 
 export async function openSharedNetwork(context: NetworkContext): Promise<ProcessNetwork> {
+  // The keeper creates its own directory, and could not explain a failure.
+  checkTempDirectory();
+
   const { gateway, startKeeper, openDisks } = context;
   const disks = await openDisks((command, stdio) =>
     spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio),

@@ -66,11 +66,6 @@ test.each([true, false])('the keeper gets the library path (isolated: %s)', (iso
   expect(run(directory, 'LD_LIBRARY_PATH=/none')).toEqual(PASSED);
 });
 
-test('a keeper that cannot start is quoted', () => {
-  const directory = project('true', { isolated: false });
-  expect(run(directory, `TMPDIR=${directory}/s.yaml`).output).toMatch(/ENOTDIR.*Set TMPDIR/s);
-});
-
 test.runIf(IS_ROOT)("root is told about another user's private directory", () => {
   const directory = project('true');
   chownSync(directory, 1234, 1234);
