@@ -8,8 +8,14 @@ import type { ClusterModel } from '../core/scenario/model.ts';
 import { imagePrograms } from '../core/scenario/real-members.ts';
 import { printProgress } from './output/progress-line.ts';
 
-/** The caller must have the user's permission to run commands, since this may ask a container engine. */
-export async function prepareImages(clusters: readonly ClusterModel[]): Promise<Problem[]> {
+/**
+ * The caller must have the user's permission to run commands, since this may ask a container engine.
+ * @param signal stops the work, which is no problem of an image
+ */
+export async function prepareImages(
+  clusters: readonly ClusterModel[],
+  signal: AbortSignal,
+): Promise<Problem[]> {
   const withImages = unique(clusters).filter((cluster) => imagePrograms(cluster).length > 0);
   if (withImages.length === 0) return [];
 
@@ -19,8 +25,9 @@ export async function prepareImages(clusters: readonly ClusterModel[]): Promise<
     const images = new ClusterImages(cluster);
     for (const program of imagePrograms(cluster)) {
       try {
-        await images.add(program, printProgress);
+        await images.add(program, { onProgress: printProgress, signal });
       } catch (error) {
+        if (signal.aborted) return [];
         if (!(error instanceof QuorateError)) throw error;
         problems.push(problem(error.code, error.parameters, program.command.at, error.detail));
       }

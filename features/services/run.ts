@@ -31,7 +31,7 @@ interface RunnerSettings {
   readonly optionalSteps?: readonly string[];
 }
 
-/** For the command line, whose own mask knows only the secrets in the user's files. */
+/** For the command line, which has prepared the images, and whose own mask knows only the secrets in the user's files. */
 export default async function runMasked(
   scenario: ScenarioModel,
   options: RunOptions,
@@ -50,7 +50,7 @@ export default async function runMasked(
 
   const unmasked = await runWithCommands(
     scenario,
-    { ...options, onStep },
+    { ...options, onStep, areImagesChecked: true },
     keptOutput,
     optionalSteps,
   );
@@ -65,15 +65,18 @@ export default async function runMasked(
 /** @throws QuorateError services/windows, services/keeper-ended, services/endless-output, real/no-disk, real/disk-lost */
 export async function runWithCommands(
   written: ScenarioModel,
-  options: RunOptions,
+  { areImagesChecked, ...options }: RunOptions & { readonly areImagesChecked?: boolean },
   keptOutput?: KeptOutput,
   optionalSteps?: readonly string[],
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
   const scenario = withDisksOnDemand(written);
-  const versions = await checkVersions(scenario.cluster);
-  const images = await ClusterImages.load(scenario.cluster);
+  // Ctrl-C also ends a `version` command, which is in Quorate's process group.
+  const versions = await checkVersions(scenario.cluster).catch((error) =>
+    options.interrupted?.() ? [] : Promise.reject(error),
+  );
+  const images = await ClusterImages.load(scenario.cluster, { isChecked: areImagesChecked });
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []), images);
   processes.output.onLines = (source, lines) =>
     keptOutput?.logs.append(source, lines, processes.commands.all);

@@ -79,8 +79,12 @@ export async function exploreCommand(
     throw new QuorateError('explore/not-one-file', { path });
 
   const loaded = await loadFile(path, flags);
+  const interruption = new SignalHandler();
   const problems =
-    loaded.problems.length > 0 ? loaded.problems : await refusedCommands(loaded, flags);
+    loaded.problems.length > 0
+      ? loaded.problems
+      : await refusedCommands(loaded, flags, interruption.abortSignal);
+  if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
   if (problems.length > 0)
     return new CommandOutput(flags.color).rejectFiles({ ...loaded, problems });
 
@@ -93,7 +97,7 @@ export async function exploreCommand(
 
   // Real storms get their threads as the machine has room for them.
   const pool = new RunPool(isReal ? 1 : settings.jobs, 'inline', YOUNG_GENERATION_MB);
-  const interruption = new SignalHandler(() => pool.stopAll());
+  interruption.onSignal = () => pool.stopAll();
   const durationMs = (flags.for ?? Infinity) / 1_000;
   const isOver = () =>
     interruption.signal !== undefined || performance.now() - startedAtMs > durationMs;
@@ -224,7 +228,11 @@ function hasRealProcesses(loaded: LoadedFiles): boolean {
 }
 
 /** If the commands may run, it also checks that this machine can isolate them, and unpacks their images. */
-async function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Promise<Problem[]> {
+async function refusedCommands(
+  loaded: LoadedFiles,
+  flags: ExploreFlags,
+  signal: AbortSignal,
+): Promise<Problem[]> {
   const [program] = commandsOf(loaded);
   if (!program) return [];
   const { name, command } = program;
@@ -237,7 +245,7 @@ async function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Promis
   const cluster = clusters.find((candidate) => commandPrograms(candidate).length > 0)!;
   const nemeses = loaded.scenarios.map(({ nemesis }) => nemesis);
   const obstacles = await checkIsolationOfStorms(cluster, nemeses);
-  return obstacles.length > 0 ? obstacles : prepareImages(clusters);
+  return obstacles.length > 0 ? obstacles : prepareImages(clusters, signal);
 }
 
 function defaultRuns(loaded: LoadedFiles): number {

@@ -27,7 +27,10 @@ export function checkCommands(selection: Selection, flags: RunFlags): Selection 
 }
 
 /** Checks that this machine can isolate the selected runs, and unpacks their images. If either fails, nothing runs. */
-export async function prepareCommands(selection: Selection): Promise<Selection> {
+export async function prepareCommands(
+  selection: Selection,
+  signal: AbortSignal,
+): Promise<Selection> {
   const scenarios = selection.runs
     .map(({ scenario }) => scenario)
     .filter(({ skip, cluster }) => skip === undefined && commandPrograms(cluster).length > 0);
@@ -36,7 +39,7 @@ export async function prepareCommands(selection: Selection): Promise<Selection> 
   const { checkIsolationOfRuns } = await import('../../check-isolation.ts');
   const obstacles = await checkIsolationOfRuns(scenarios);
   const clusters = scenarios.map(({ cluster }) => cluster);
-  const problems = obstacles.length > 0 ? obstacles : await prepareImages(clusters);
+  const problems = obstacles.length > 0 ? obstacles : await prepareImages(clusters, signal);
   if (problems.length === 0) return selection;
   return { ...selection, runs: [], problems: [...selection.problems, ...problems] };
 }

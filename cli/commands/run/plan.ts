@@ -24,14 +24,15 @@ export interface RunPlan {
 
 /** @throws QuorateError command-line/unwritable, and errors of installing the real software */
 export async function planRuns(invocation: Invocation): Promise<RunPlan> {
-  const { loaded, inputs, flags, settings, config, round } = invocation;
+  const { loaded, inputs, flags, settings, config, round, interruption } = invocation;
   round?.send({ kind: 'files', list: watchList(loaded, [...inputs.values()], config) });
 
   const narrowed = narrowSelection(invocation.selection, loaded, flags);
   checkKeepLogs(invocation.selection, flags);
 
   const affected = round && new AffectedRuns(narrowed, round.state, inputs);
-  const selected = await prepareCommands(checkCommands(affected?.selection ?? narrowed, flags));
+  const allowed = checkCommands(affected?.selection ?? narrowed, flags);
+  const selected = await prepareCommands(allowed, interruption.abortSignal);
   const prepared =
     settings.executor === 'real'
       ? await (await import('./real.ts')).prepareRealSelection(selected, flags)

@@ -14,26 +14,35 @@ export type Archive = (name: string) => string | undefined;
  *   name in the archive decides where anything is written.
  * @throws BadImage
  */
-export async function openArchive(path: string, scratch: string): Promise<Archive> {
+export async function openArchive(
+  path: string,
+  scratch: string,
+  signal: AbortSignal | undefined,
+): Promise<Archive> {
   if (statSync(path).isDirectory())
     return (name) => [join(path, normalized(name))].find((file) => existsSync(file));
 
   const copies = new Map<string, string>();
   const links = new Map<string, string>();
   const budget = new SizeBudget();
-  await readTar(path, 'it', async ({ header: { name, type, size, linkname = '' }, body }) => {
-    budget.spend(size);
-    const entry = normalized(name);
+  await readTar(
+    path,
+    'it',
+    signal,
+    async ({ header: { name, type, size, linkname = '' }, body }) => {
+      budget.spend(size);
+      const entry = normalized(name);
 
-    // `docker save` stores a repeated layer as a link.
-    if (type === 'symlink') links.set(entry, normalized(posix.join(entry, '..', linkname)));
-    if (type === 'link') links.set(entry, normalized(linkname));
-    if (type !== 'file') return;
+      // `docker save` stores a repeated layer as a link.
+      if (type === 'symlink') links.set(entry, normalized(posix.join(entry, '..', linkname)));
+      if (type === 'link') links.set(entry, normalized(linkname));
+      if (type !== 'file') return;
 
-    const copy = join(scratch, String(copies.size));
-    copies.set(entry, copy);
-    await pipeline(body, createWriteStream(copy));
-  });
+      const copy = join(scratch, String(copies.size));
+      copies.set(entry, copy);
+      await pipeline(body, createWriteStream(copy));
+    },
+  );
 
   return (name) => copies.get(links.get(normalized(name)) ?? normalized(name));
 }

@@ -1,8 +1,7 @@
 /** Loads the images of a cluster, and checks all that can be known about them before a process starts. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempDisposableSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
@@ -11,11 +10,12 @@ import { findPlaceholders } from '../../../core/plugin/values/placeholders.ts';
 import type { ProgramImage } from '../../../core/result/result.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { type ImageProgram, imagePrograms } from '../../../core/scenario/real-members.ts';
+import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { searchPath } from '../../real/machine/programs.ts';
 import { MOUNT_OVERLAY, NEW_NAMESPACES } from '../keeper/containers.ts';
 import { textsWithPlaceholders } from '../placeholders.ts';
 import { HostedImage } from './container.ts';
-import { type Image, loadImage, type OnProgress } from './store.ts';
+import { type Image, type LoadOptions, loadImage } from './store.ts';
 import { readDotenv } from './variable-files.ts';
 
 export class ClusterImages {
@@ -25,9 +25,9 @@ export class ClusterImages {
   private readonly loads = new Map<string, Promise<Image>>();
 
   /** @throws QuorateError those of `add` */
-  static async load(cluster: ClusterModel): Promise<ClusterImages> {
+  static async load(cluster: ClusterModel, options: LoadOptions): Promise<ClusterImages> {
     const images = new ClusterImages(cluster);
-    for (const program of imagePrograms(cluster)) await images.add(program);
+    for (const program of imagePrograms(cluster)) await images.add(program, options);
     return images;
   }
 
@@ -36,12 +36,12 @@ export class ClusterImages {
   /**
    * @throws QuorateError services/no-overlay, services/unset-variable, and those of `loadImage` and `HostedImage`
    */
-  async add(program: ImageProgram, onProgress?: OnProgress): Promise<void> {
+  async add(program: ImageProgram, options: LoadOptions): Promise<void> {
     if (this.loads.size === 0) checkOverlays();
 
     const plan = program.command.image;
     const key = `${plan.reference} ${plan.path}`;
-    const image = await this.loads.getOrInsertComputed(key, () => loadImage(plan, onProgress));
+    const image = await this.loads.getOrInsertComputed(key, () => loadImage(plan, options));
     this.images.set(program.name, image);
 
     const ownHosts = this.cluster.hosts.filter(({ roles }) => roles.includes(program.name));
@@ -87,9 +87,10 @@ function checkDotenv(program: ImageProgram, host: string): void {
 function checkOverlays(): void {
   if (process.platform !== 'linux') return;
 
-  using directory = mkdtempDisposableSync(join(tmpdir(), 'quorate-overlay-'));
+  using directory = createTempDirectory('overlay');
   mkdirSync(join(directory.path, 'lower'));
-  const script = `trap 'umount root 2>/dev/null; rm -rf work' EXIT\n${MOUNT_OVERLAY}`;
+  // Ctrl-C reaches this shell too, and must not skip its cleanup.
+  const script = `trap '' HUP INT TERM; trap 'umount root 2>/dev/null; rm -rf work' EXIT\n${MOUNT_OVERLAY}`;
   const { stderr } = spawnSync('unshare', [...NEW_NAMESPACES, 'sh', '-c', script], {
     cwd: directory.path,
     env: { PATH: searchPath() },

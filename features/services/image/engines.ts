@@ -27,8 +27,12 @@ export async function findInEngine(name: string): Promise<EngineImage | undefine
 }
 
 /** Saves by id, since a name without a tag would save all tags of the repository. @throws BadImage */
-export async function saveFromEngine({ engine, id }: EngineImage, file: string): Promise<void> {
-  await run(engine, ['save', '--output', file, id]).catch(({ stderr, message }) => {
+export async function saveFromEngine(
+  { engine, id }: EngineImage,
+  file: string,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  await run(engine, ['save', '--output', file, id], { signal }).catch(({ stderr, message }) => {
     throw new BadImage(`\`${engine} save\` failed: ${String(stderr || message).trim()}`);
   });
 }

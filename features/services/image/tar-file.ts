@@ -23,6 +23,7 @@ export type TarEntry = ParsedTarEntry;
 export async function readTar(
   path: string,
   title: string,
+  signal: AbortSignal | undefined,
   visit: (entry: TarEntry) => Promise<void> | void,
 ): Promise<string> {
   const hash = createHash('sha256');
@@ -34,6 +35,7 @@ export async function readTar(
     try {
       let length = 0;
       for await (const chunk of uncompressed(path)) {
+        signal?.throwIfAborted();
         hash.update(chunk);
         length += chunk.length;
         await writer.write(chunk);
@@ -49,6 +51,7 @@ export async function readTar(
   const feeding = feed();
   try {
     for await (const entry of readable) {
+      signal?.throwIfAborted();
       await visit(entry);
       if (!entry.body.locked) await entry.body.cancel();
     }

@@ -1,31 +1,16 @@
 /** Applies the layers of an image to a directory. All files come to belong to the user who runs Quorate. */
 
-import {
-  chmodSync,
-  closeSync,
-  futimesSync,
-  linkSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, linkSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { leavesRoot, normalized } from './archive.ts';
 import { BadImage, SizeBudget } from './bad-image.ts';
+import { type LayerEntry, modeOf } from './layer.ts';
 import { resolveInRoot, statusOf } from './root-paths.ts';
-import { readTar, type TarEntry } from './tar-file.ts';
 
 /** `.wh.NAME` removes NAME from the lower layers. */
 const WHITEOUT_PREFIX = '.wh.';
 /** This name removes all that the lower layers have in its directory. */
 const OPAQUE_WHITEOUT = '.wh..wh..opq';
-/** Without the setuid and setgid bits, which would stand for the user who runs Quorate. */
-const KEPT_MODE_BITS = 0o1777;
-/** The one owner must be able to read everything, and to remove the cache. */
-const OWNER_MODE = { file: 0o600, directory: 0o700 };
 
 export interface Owner {
   readonly uid: number;
@@ -43,13 +28,13 @@ export class Unpacker {
     mkdirSync(root, { mode: 0o755 });
   }
 
-  /** Resolves with the digest of the uncompressed layer. @throws BadImage */
-  applyLayer(file: string, title: string): Promise<string> {
+  /** @throws BadImage */
+  applyLayer(entries: readonly LayerEntry[]): void {
     this.layerPaths.clear();
-    return readTar(file, title, (entry) => this.apply(entry));
+    for (const entry of entries) this.apply(entry);
   }
 
-  private async apply(entry: TarEntry): Promise<void> {
+  private apply(entry: LayerEntry): void {
     this.budget.spend(entry.header.size);
     const path = this.locate(entry.header.name);
     if (path === '/') return;
@@ -63,7 +48,7 @@ export class Unpacker {
     }
 
     for (let above = path; above !== '/'; above = posix.dirname(above)) this.layerPaths.add(above);
-    await this.create(path, entry);
+    this.create(path, entry);
   }
 
   /** Follows the links on the way to an entry, but not the entry itself, which replaces what is there. */
@@ -72,8 +57,8 @@ export class Unpacker {
     return posix.join(resolveInRoot(this.root, dir), base);
   }
 
-  private async create(path: string, entry: TarEntry): Promise<void> {
-    const { type, mode = 0, uid = 0, gid = 0, linkname = '' } = entry.header;
+  private create(path: string, { header, content }: LayerEntry): void {
+    const { type, uid = 0, gid = 0, linkname = '' } = header;
     const place = join(this.root, path);
 
     const existing = statusOf(place);
@@ -85,10 +70,10 @@ export class Unpacker {
     switch (type) {
       case 'directory':
         mkdirSync(place, { recursive: true });
-        chmodSync(place, (mode & KEPT_MODE_BITS) | OWNER_MODE.directory);
+        chmodSync(place, modeOf(header));
         return void (uid === 0 ? this.owners.delete(path) : this.owners.set(path, { uid, gid }));
       case 'file':
-        return writeFile(place, entry);
+        return linkSync(content, place);
       case 'symlink':
         if (!linkname.startsWith('/') && leavesRoot(`.${posix.dirname(path)}/${linkname}`))
           throw new BadImage(`the link \`${path}\` leaves its root`);
@@ -119,16 +104,4 @@ export class Unpacker {
     this.owners.delete(path);
     if (statusOf(join(this.root, path))) rmSync(join(this.root, path), { recursive: true });
   }
-}
-
-async function writeFile(place: string, { header, body }: TarEntry): Promise<void> {
-  const descriptor = openSync(place, 'wx');
-  try {
-    for await (const chunk of body) writeFileSync(descriptor, chunk);
-    // Python would otherwise compile all its modules again.
-    if (header.mtime) futimesSync(descriptor, header.mtime, header.mtime);
-  } finally {
-    closeSync(descriptor);
-  }
-  chmodSync(place, ((header.mode ?? 0) & KEPT_MODE_BITS) | OWNER_MODE.file);
 }

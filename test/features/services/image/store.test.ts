@@ -1,5 +1,6 @@
 /** Reading, checking and caching images. */
 
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -30,8 +31,9 @@ function setUp() {
   const project = imageProject();
   const steps: string[] = [];
   const load = (reference = 'image.tar', isName = false) =>
-    loadImage({ reference, isName, path: join(project.root, reference) }, (step) =>
-      steps.push(step),
+    loadImage(
+      { reference, isName, path: join(project.root, reference) },
+      { onProgress: (step) => steps.push(step) },
     );
   const loadFiles = async (files: readonly Entry[]) => {
     await project.save('image.tar', files);
@@ -110,7 +112,7 @@ test.each<[string, Entry[]]>([
     code: 'services/bad-image',
     parameters: { why },
   });
-  expect(readdirSync(cache)).toEqual([]);
+  expect(readdirSync(cache).filter((name) => /image|draft/.test(name))).toEqual([]);
 });
 
 test('rejects content that does not match its digest', async () => {
@@ -193,6 +195,75 @@ test('unpacks once for each id, notices a new archive, and serves two runs at on
   expect(other).toEqual(one);
   expect(filesIn(one.root)).toEqual(['b']);
   expect(readdirSync(cache).filter((name) => name.includes('draft'))).toEqual([]);
+});
+
+const TREE = [{ name: 'bin/a', text: 'one' }, link('bin/b', 'a'), { name: 'empty/' }];
+
+test.each([
+  ['all files are deleted', 'find . -type f -delete'],
+  ['old files are deleted', 'find . -type f -mtime +30 -delete'],
+  ['all files are empty', 'find . -type f -exec truncate -s 0 {} +'],
+  ['one file is empty', 'truncate -s 0 image-*/root/bin/a'],
+  ['a link is deleted', 'rm -f image-*/root/bin/b'],
+  ['empty directories are deleted', 'find . -type d -empty -delete'],
+  ['a directory is deleted', 'rm -rf image-*/root/bin'],
+  ['the image is deleted, but not the link to it', 'rm -r image-[0-9a-f]*'],
+  ['it has the format of 0.1.10', 'rm -rf layer-* image-*/inventory.json'],
+])('two runs at once repair a cache in which %s', async (_, damage) => {
+  const { loadLayers, load, steps, cache } = setUp();
+  const image = await loadLayers(TREE);
+  execFileSync('sh', ['-ec', damage], { cwd: cache });
+
+  expect(await Promise.all([load(), load()])).toEqual([image, image]);
+  expect(readFileSync(join(image.root, 'bin/b'), 'utf8')).toBe('one');
+  expect(readdirSync(join(image.root, 'empty'))).toEqual([]);
+
+  steps.length = 0;
+  await load();
+  expect(steps).toEqual([]);
+});
+
+test('a repair keeps the directories that a running container has mounted', async () => {
+  const { loadLayers, load } = setUp();
+  const { root } = await loadLayers(TREE);
+  const { ino } = statSync(root);
+  writeFileSync(join(root, 'bin/a'), '');
+
+  await load();
+  expect(readFileSync(join(root, 'bin/a'), 'utf8')).toBe('one');
+  expect(statSync(root).ino).toBe(ino);
+});
+
+test('images share the files of a layer, wherever it stands, and one may remove what another keeps', async () => {
+  const { loadLayers, steps } = setUp();
+  const shared = [{ name: 'a' }, { name: 'b' }];
+  const one = await loadLayers(shared, [{ name: '.wh.b' }]);
+  steps.length = 0;
+  const other = await loadLayers([{ name: 'c' }], shared);
+
+  expect(steps).toEqual(['reading image.tar', 'unpacking layer 1/2 of image.tar']);
+  expect([one, other].map(({ root }) => filesIn(root))).toEqual([['a'], ['a', 'b', 'c']]);
+  expect(statSync(join(other.root, 'a')).ino).toBe(statSync(join(one.root, 'a')).ino);
+});
+
+test('syncs a layer and an image while they are drafts', async () => {
+  const { loadLayers, standIn, root, read } = setUp();
+  standIn('sync', `echo "$2" >>${root}/synced`);
+  await loadLayers(ONE_FILE);
+  expect(read('synced')).toMatch(/layer-\w+\.draft.*\n.*image-\w+\.draft/);
+});
+
+test('an abort stops the unpacking, and leaves nothing in the cache', async () => {
+  const { save, root, cache } = setUp();
+  await save('image.tar', dockerFiles([await tarOf(ONE_FILE)]));
+  const controller = new AbortController();
+  const onProgress = (step: string) => step.startsWith('unpacking') && controller.abort();
+
+  const source = { reference: 'image.tar', isName: false, path: join(root, 'image.tar') };
+  await expect(loadImage(source, { onProgress, signal: controller.signal })).rejects.toThrow(
+    'aborted',
+  );
+  expect(readdirSync(cache)).toEqual([]);
 });
 
 test('removes the draft of an interrupted run, but not that of a running one', async () => {
