@@ -46,13 +46,11 @@ export function outsideSecrets(
   const variables = privateVariables(cluster, inputs);
   const named = variables.map((ofFile) => secretsOfVariables(Object.entries(ofFile)));
   const values = privateValues(cluster, inputs).filter(selects);
-  const spellings = [...values, ...values.flatMap(generatedKeysIn)].flatMap((value) =>
-    [value, encodeURIComponent(value)].map((spelling) => [spelling, value] as const),
-  );
+  const byOrigin = SecretMask.ofPrivate([...values, ...values.flatMap(generatedKeysIn)]);
 
   const inherited = secretsOfVariables(Object.entries(process.env));
   const given = suspectVariables(scenario);
-  return new SecretMask(inherited, given, listed, SecretMask.of(spellings), ...named);
+  return new SecretMask(inherited, given, listed, ...named, byOrigin);
 }
 
 function suspectVariables({ cluster, timeline }: ScenarioModel): SecretMask {

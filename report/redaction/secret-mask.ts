@@ -126,6 +126,19 @@ export class SecretMask {
     return new SecretMask(new KnownSecrets(new Map(spellings)));
   }
 
+  /**
+   * Masks these values in any context, even plain words: nothing in the text around them need show that they are secret.
+   * The name that stands for each is distinctive, and so stays that in every mask that includes this one.
+   */
+  static ofPrivate(values: readonly string[]): SecretMask {
+    return SecretMask.of(
+      values.flatMap((value) => {
+        const name = isDistinctive(value) ? value : `private:${value}`;
+        return [value, encodeURIComponent(value)].map((spelling) => [spelling, name] as const);
+      }),
+    );
+  }
+
   /** Masks all strings in plain data. Parts without a secret are returned as they are. */
   inData<T>(data: T): T {
     return this.secrets.size === 0 ? data : (this.inValue(data, '') as T);
@@ -225,7 +238,7 @@ export class SecretMask {
 
   private inString(text: string, field: string): string {
     if (IDENTIFIERS.has(field)) return text;
-    const isPlainWord = this.secrets.has(text) && !this.distinctive.has(text);
+    const isPlainWord = this.distinctive.has(text) ? !isDistinctive(text) : this.secrets.has(text);
     if (isPlainWord && field !== '' && !TEXT_FIELDS.has(field) && !evidenceFromName(field))
       return text;
     // Most secrets are distinctive, which leaves nothing to parse.

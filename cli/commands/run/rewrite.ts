@@ -38,7 +38,7 @@ export class TranscriptUpdates {
     const outputMask = new SecretMask(outside, realProcesses && rewrites);
 
     // Output that only looks like a secret, as `fencing_token=…` does, must not prevent an update.
-    const secrets = [...outside.secrets].filter(
+    const secrets = [...outside.spellings.keys()].filter(
       (secret) => secret.length >= MIN_SECRET_LENGTH && !this.mask.secrets.has(secret),
     );
     const declined = rewrites.filter((rewrite) => this.addsSecret(rewrite, secrets));
@@ -63,7 +63,7 @@ export class TranscriptUpdates {
   private addsSecret({ file, after }: Rewrite, secrets: readonly string[]): boolean {
     const text = this.loaded.sources.get(file) ?? '';
     const secretsNotInFile = secrets.filter((secret) => !text.includes(secret));
-    const mask = SecretMask.of(secretsNotInFile.map((secret) => [secret, secret]));
+    const mask = SecretMask.ofPrivate(secretsNotInFile);
     return after.some((line) => mask.inData(line) !== line);
   }
 }

@@ -79,8 +79,8 @@ export function findSharedFiles(
 
   return filesAt(directories, maxFiles, (name) => name.startsWith('.')).flatMap((path) => {
     const status = statusOf(path);
-    const isNew = status?.isFile() && status.size > 0 && status.ctimeMs >= sinceEpochMs;
-    return isNew && !isHarmlessFile(path) ? { path, status, isHarmlessIfUnread: true } : [];
+    if (!status?.isFile() || status.size === 0 || status.ctimeMs < sinceEpochMs) return [];
+    return isHarmlessFile(path) ? [] : { path, status, isHarmlessIfUnread: true };
   });
 }
 

@@ -1,5 +1,6 @@
 /** `run --watch`: reruns after a file change or a key press. */
 
+import { SignalHandler } from '../../../signal-handler.ts';
 import { basename, relative, resolve } from 'node:path';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
 import { SIGNAL_EXIT } from '../../../../report/exit-code.ts';
@@ -63,9 +64,7 @@ class Watch {
     this.style = styleForStream(flags.color, process.stderr);
     this.seed = flags.seed ?? flags.seeds?.at(-1) ?? 1;
     this.files = new WatchedFiles(paths, (changed) => this.onFilesChanged(changed));
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-      process.on(signal, () => this.stop(SIGNAL_EXIT[signal]));
-    }
+    const interruption: SignalHandler = new SignalHandler(() => this.stop(SIGNAL_EXIT[interruption.signal!]));
   }
 
   /** Returns the exit code. */
