@@ -20,7 +20,7 @@ export function openDocument(flags: DocumentFlags): (document: ReportDocument) =
   const renderers = choices.map(({ name }) => findRenderer(name));
   const outputs = choices.map(({ name, file }, at) => {
     const options = { ...displayOptions(file, flags), version: packageVersion(), file };
-    return { name, render: renderers[at]!, options, write: openWriter(file) };
+    return { name, render: renderers[at]!, options, write: openWriter({ name, file }) };
   });
 
   return async (document) => {

@@ -1,7 +1,8 @@
 /** Opens report destinations: stdout, or a file. */
 
 import { readText } from '../../core/base/input/text.ts';
-import { type OutputOptions, openOutput } from '../../core/base/output/outputs.ts';
+import type { CommentSyntax } from '../../core/base/output/checksums.ts';
+import { openOutput } from '../../core/base/output/outputs.ts';
 import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { JunitFormat } from '../../report/reporter.ts';
 import { wantsColour } from '../../report/text/style.ts';
@@ -9,6 +10,16 @@ import type { RunFlags } from '../flags/run-flags.ts';
 import type { ReporterChoice } from '../flags/values.ts';
 
 export const DEFAULT_REPORTERS: readonly ReporterChoice[] = [{ name: 'pretty', file: undefined }];
+
+/** The other reporters, and those of users, write formats without comments. */
+const SYNTAX_BY_REPORTER: ReadonlyMap<string, CommentSyntax> = new Map([
+  ['json', 'json'],
+  ['blob', 'json'],
+  ['junit', 'markup'],
+  ['html', 'markup'],
+  ['markdown', 'markup'],
+  ['tap', 'hash'],
+]);
 
 /** Returns how to format a report for a file, or for stdout if `file` is undefined. */
 export function displayOptions(
@@ -27,11 +38,9 @@ export function defaultJunitFormat(): JunitFormat {
 }
 
 /** Opens stdout, or a file that appears only when the command ends. @throws QuorateError as {@link openOutput} */
-export function openWriter(
-  file: string | undefined,
-  options?: OutputOptions,
-): (text: string) => void {
-  return file === undefined ? (text) => process.stdout.write(text) : openOutput(file, options);
+export function openWriter({ name, file }: ReporterChoice): (text: string) => void {
+  if (file === undefined) return (text) => process.stdout.write(text);
+  return openOutput(file, SYNTAX_BY_REPORTER.get(name));
 }
 
 /** Returns a function that gets a file's masked text for source excerpts. It reads files missing from `sources` only once. */

@@ -37,10 +37,9 @@ export async function openReporters(
 
   const members: Member[] = [];
   for (const { name, file } of choices) {
-    const isCustom = !REPORTER_NAMES.includes(name);
-    if (isCustom) restoreConsole();
+    if (!REPORTER_NAMES.includes(name)) restoreConsole();
     const reporterOptions = {
-      write: openWriter(file, { isCustom }),
+      write: openWriter({ name, file }),
       ...displayOptions(file, flags),
       watched: watched && file === undefined && Boolean(process.stdout.isTTY),
       readFile,

@@ -4,7 +4,7 @@ import { ClusterCache, type LoadContext, type LoadedCluster } from './cluster-lo
 import type { SavedFinding } from './cluster-model.ts';
 import { tunedName } from './named-clusters.ts';
 
-/** Every finding's file begins with this text. Files without it are never overwritten. */
+/** Every finding's file begins with this text. */
 export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
 
 /** The scenarios that `assess` and `rehearse` generate begin with this text. */

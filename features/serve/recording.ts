@@ -9,12 +9,9 @@
 
 import { appendFileSync, closeSync, openSync } from 'node:fs';
 import type { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import {
-  isStream,
-  replaceFile,
-  unwritableError,
-  withWriteErrors,
-} from '../../core/base/output/write-file.ts';
+import { forgetChecksum, recordChecksum } from '../../core/base/output/checksums.ts';
+import { writeOutput } from '../../core/base/output/outputs.ts';
+import { isStream, unwritableError, withWriteErrors } from '../../core/base/output/write-file.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { OutsideInput } from '../../core/simulator/host/outside/outside.ts';
@@ -73,7 +70,7 @@ export class Recorder {
   private readonly descriptor: number;
   private failure: QuorateError | undefined;
 
-  /** Replaces an existing file. @throws QuorateError command-line/unwritable */
+  /** @throws QuorateError as {@link writeOutput} */
   constructor(
     private readonly file: string,
     header: RecordingHeader,
@@ -81,7 +78,11 @@ export class Recorder {
     // Append to the final path, so that the recording survives a crash.
     const portableHeader = { ...header, scenario: withRelativePlugins(file, header.scenario) };
     const isDirect = withWriteErrors(file, () => isStream(file));
-    if (!isDirect) replaceFile(file, `${stringifyTagged(portableHeader)}\n`);
+    if (!isDirect) {
+      writeOutput(file, `${stringifyTagged(portableHeader)}\n`);
+      // After a crash, the checksum of the header alone would make the recording look edited.
+      forgetChecksum(file);
+    }
     this.descriptor = withWriteErrors(file, () => openSync(file, 'a'));
     if (isDirect) this.write([portableHeader]);
   }
@@ -98,6 +99,7 @@ export class Recorder {
   close(end: RecordingEnd | undefined): void {
     if (end) this.write([end]);
     closeSync(this.descriptor);
+    recordChecksum(this.file);
     if (this.failure) throw this.failure;
   }
 

@@ -1,6 +1,6 @@
 /**
  * A strict parser for the XML of reports: elements, attributes, text and the predefined entities. It
- * rejects malformed input, and also CDATA, comments and document types, which reports never have.
+ * rejects malformed input, and also CDATA, document types and any comment but a final one, which reports never have.
  */
 
 export interface XmlNode {
@@ -12,6 +12,7 @@ export interface XmlNode {
 
 const NAME = '[A-Za-z_][\\w.-]*';
 const TOKEN = new RegExp(`<(/?)(${NAME})((?:\\s+${NAME}="[^"<]*")*)\\s*(/?)>|([^<]+)`, 'gy');
+const FINAL_COMMENT = /<!--[^-]*-->\n$/;
 const ATTRIBUTE = new RegExp(`\\s+(${NAME})="([^"<]*)"`, 'gy');
 const ENTITIES: Readonly<Record<string, string>> = {
   amp: '&',
@@ -31,7 +32,8 @@ export function parseXml(document: string): XmlNode {
   const root: XmlNode = { name: '', attributes: {}, children: [], text: '' };
   const open = [root];
   let at = declaration[0].length;
-  while (at < document.length) {
+  const end = FINAL_COMMENT.exec(document)?.index ?? document.length;
+  while (at < end) {
     TOKEN.lastIndex = at;
     const token = TOKEN.exec(document);
     if (!token) throw new Error(`no markup and no text at ${at}: ${document.slice(at, at + 40)}`);

@@ -65,7 +65,18 @@ const EXITS = `## Exit statuses
 
 If several apply, the highest of 3, 2 and 1 is used. Signals within a second of the first are one request to stop, and a later one exits immediately. A command's section lists the statuses that mean something else there.
 
-A report, trace or patch overwrites an earlier file only once it is complete, and never overwrites an input.
+## Existing files
+
+A command replaces a file only if it is empty, or if Quorate wrote it and nobody has changed it since. Otherwise a report is refused before the run starts, and a finding \`NAME.yaml\` becomes \`NAME.2.yaml\`.
+An input is never replaced. \`-u\`, \`--force\`, \`:save!\` and \`compare --save\` edit files on request. Pipes, devices and \`$GITHUB_STEP_SUMMARY\` are appended to.
+
+| Output | Its checksum, which ignores line ends |
+|---|---|
+| findings, schemas, and JSON, JUnit, HTML, Markdown and TAP reports | a comment at the end; in JSON, the key \`$comment\` |
+| the files of \`assess --out\` and \`rehearse --out\` | in \`.quorate-output\`, which you commit with them |
+| traces, recordings, patches, CSV, plain text and your own reporters' files | in \`.quorate/\` beside the file, which Git ignores |
+
+A file without a checksum is taken for an earlier release's, and replaced, if it begins like one of Quorate's reports, traces, recordings or patches, or belongs to a directory of \`assess\` or \`rehearse\`. A finding never is.
 `;
 
 const TOGETHER = `## Flags of \`run\`

@@ -28,7 +28,8 @@ export async function invokeUnmasked(
   inputs: string,
 ): Promise<Outputs> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-invoked-')));
-  const files = () => globSync('**', { cwd: folder, dot: true, ignore: ['clusters', '.quorate'] });
+  const files = () =>
+    globSync('**', { cwd: folder, dot: true, ignore: ['clusters', '**/.quorate'] });
   try {
     cpSync('test/fixtures/subcommands', folder, { recursive: true });
     cpSync(join(inputs, 'clusters'), join(folder, 'clusters'), { recursive: true });
@@ -77,10 +78,14 @@ const REAL_TIME = new RegExp(
   'g',
 );
 
-/** Masks what differs between two runs of one build: real time, progress, paths and free ports. */
+/** With the comment around it, in each syntax. */
+const OWN_CHECKSUM = /(# |\n<!-- |,\n {2}"\$comment": ")Quorate may replace .*: \w+( -->\n|"|\n)/g;
+
+/** Masks what differs between two runs of one build: real time, checksums, progress, paths and free ports. */
 export function withoutMachine(text: string): string {
   return text
     .replace(/^ \d+ of \d+ storms, .*\n/gm, '')
+    .replace(OWN_CHECKSUM, '')
     .replace(REAL_TIME, '<time>')
     .replace(/(?<=would take about )\d+ min/g, '<time>')
     .replace(/(?<="wallTimeMs": ?| time="|duration_ms: )[\d.]+/g, '0')

@@ -7,6 +7,7 @@
 import { statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { removeOutput } from '../../../core/base/output/outputs.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
@@ -215,7 +216,8 @@ function createListener(
     },
     onFailure: (number, title, draft) =>
       progress.onFailure(number, title, isReal ? draft : undefined),
-    onFile: saveFinding,
+    saveFile: saveFinding,
+    removeFile: removeOutput,
   };
 }
 

@@ -5,9 +5,8 @@ import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
-import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { openOutput } from '../../../core/base/output/outputs.ts';
-import { unique } from '../../../core/base/util/lists.ts';
+import { compact, unique } from '../../../core/base/util/lists.ts';
 import { exerciseName } from '../../../features/interactive/exercise/answer.ts';
 import { GRADING_CPU_LIMIT_MS } from '../../../features/interactive/exercise/cpu-limit.ts';
 import { type ExerciseModel, gradeSteps } from '../../../features/interactive/exercise/grade.ts';
@@ -56,12 +55,12 @@ export async function gradeCommand(
 
   const { exercises } = exerciseSet;
   // Earlier CSV and HTML results may be in the answers' folder, and must not be graded.
-  const earlierResults = [flags.csv ?? '', flags.html ?? ''].filter(isResult);
+  const earlierResults = compact([flags.csv, flags.html]);
   const files = answersIn(target, [...earlierResults, ...exercises[0].loaded.sources.keys()]);
   for (const { path } of files) registerInputFile(path);
 
   const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
-  const writeHtml = flags.html === undefined ? undefined : openOutput(flags.html);
+  const writeHtml = flags.html === undefined ? undefined : openOutput(flags.html, 'markup');
   const graded = await gradeFiles(files, exerciseSet, flags, output);
 
   writeCsv?.(gradesCsv(exerciseSet, graded));
@@ -137,11 +136,6 @@ async function unearnedPointsWarnings(exercise: ExerciseModel, pool: RunPool, st
       ? `${style.yellow('warning')}  ${scenario.file}: an empty answer gets the points of the goal "${goal}"`
       : [],
   );
-}
-
-function isResult(path: string): boolean {
-  const head = readFileHead(path);
-  return /\.(csv|html?)$/i.test(path) || hasOutputMark(head) || head.startsWith('answer,solved,');
 }
 
 /** Lists all answers below a folder, except the `excluded` files. @throws QuorateError */

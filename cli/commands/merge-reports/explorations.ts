@@ -3,6 +3,8 @@
 import { existsSync } from 'node:fs';
 import { basename, isAbsolute, join } from 'node:path';
 import { throwAll } from '../../../core/base/errors/quorate-error.ts';
+import { toPosixPath } from '../../../core/base/util/paths.ts';
+import type { StormFinding } from '../../../features/explore/exploration.ts';
 import { combineShardExplorations } from '../../../features/explore/merge.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
 import { type DocumentFlags, openDocument } from '../../output/documents.ts';
@@ -24,10 +26,10 @@ export async function mergeExplorations(
   const { file: _file, quorate: _version, ...merged } = combined;
   const missing = missingShards(explorations);
 
-  saveFindings(merged);
+  const findings = merged.findings.map((finding) => saved(finding, merged.folder));
 
   const passed = merged.passed && missing.length === 0;
-  await openDocument(flags)(explorationDocument({ ...merged, passed }));
+  await openDocument(flags)(explorationDocument({ ...merged, findings, passed }));
   throwAll(missing);
   return merged.passed ? 0 : 1;
 }
@@ -43,22 +45,19 @@ function oneReportPerShard(
   return shards.toSorted((a, b) => (a.shard?.index ?? 0) - (b.shard?.index ?? 0));
 }
 
-function saveFindings({
-  folder,
-  findings,
-}: Pick<ExplorationReportFile, 'folder' | 'findings'>): void {
+/** Saves the finding, and returns it with the path that it got. */
+function saved(finding: StormFinding, folder: string): StormFinding {
+  const { scenario } = finding;
   // Reports are untrusted input, so findings are only written below the current folder.
   const isBelowCwd = !isAbsolute(folder) && !folder.split(/[\\/]/).includes('..');
-  if (!isBelowCwd) return;
+  if (!scenario || !isBelowCwd) return finding;
 
-  for (const { scenario } of findings) {
-    if (!scenario) continue;
-    const path = join(folder, `${basename(scenario.file, '.yaml')}.yaml`);
-    // The file that a shard saved has the real passwords, so it is not overwritten.
-    if (!scenario.isMasked) saveFinding(path, scenario.text);
-    else if (!existsSync(path))
-      saveFinding(path, `${scenario.text}# Replace each \`masked-N\` above with its password.\n`);
-  }
+  const path = toPosixPath(join(folder, `${basename(scenario.file, '.yaml')}.yaml`));
+  // The file that a shard saved has the real passwords, so it is not overwritten.
+  if (scenario.isMasked && existsSync(path)) return finding;
+
+  const advice = scenario.isMasked ? '# Replace each `masked-N` above with its password.\n' : '';
+  return { ...finding, scenario: { ...scenario, file: saveFinding(path, scenario.text + advice) } };
 }
 
 function difference(a: ExplorationReportFile, b: ReportFile): string | undefined {

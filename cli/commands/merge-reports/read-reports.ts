@@ -7,7 +7,7 @@ import { listFilesBelow } from '../../../core/base/input/directory.ts';
 import { expandGlobs } from '../../../core/base/input/glob.ts';
 import { readText } from '../../../core/base/input/text.ts';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
-import { isRecord } from '../../../core/base/util/records.ts';
+import { isRecord, omit } from '../../../core/base/util/records.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { EXPLORATION_SCHEMA, type Exploration } from '../../../features/explore/exploration.ts';
 import { exitCodeForRun } from '../../../report/exit-code.ts';
@@ -65,7 +65,8 @@ function readReport(file: string): ReportFile {
   registerInputFile(file);
   let report = parseJson(readText(file));
   if (report?.blob !== undefined) report = unpacked(report);
-  if (isRecord(report)) report = upgradeReport(report);
+  // The comment has the checksum of this file, which must not reach the merged report.
+  if (isRecord(report)) report = upgradeReport(omit(report, ['$comment']));
   const { schema, schemaVersion = JSON_SCHEMA_VERSION, mode, scenarios } = report ?? {};
   const isExploration = schema === EXPLORATION_SCHEMA;
 

@@ -48,7 +48,7 @@ export async function schemaCommand(
 
   for (const name of kind ? [kind] : SCHEMA_KINDS) {
     const file = join(out, `${name}.json`);
-    writeOutput(file, schemaText(name, registry));
+    writeOutput(file, schemaText(name, registry), 'json');
     process.stdout.write(`wrote ${file}\n`);
   }
 

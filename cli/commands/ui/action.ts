@@ -2,7 +2,6 @@
 
 import { join, resolve } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { writeOutput } from '../../../core/base/output/outputs.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import { ConfigProblems } from '../../../features/config/problems.ts';
@@ -57,11 +56,6 @@ async function exportSite(
   { homework }: UiFlags,
 ): Promise<number> {
   const file = join(path, 'index.html');
-  // Only overwrite an index.html that Quorate wrote.
-  const head = readFileHead(file);
-  if (head !== '' && !hasOutputMark(head))
-    throw new QuorateError('command-line/not-our-file', { path: file });
-
   const { mask, keepsPasswords } = maskOfSite(original);
   // Trim the sources first. Once the solutions are removed, values that only they read would look unused.
   const reduced = redactForPage(original.loaded, mask, directory.directory);
@@ -83,7 +77,7 @@ async function exportSite(
   }));
 
   const shown = { ...exported, files, loaded: { ...exported.loaded, scenarios } };
-  writeOutput(file, await buildWebPage({ ...buildPlaygroundPage(shown, options), mask }));
+  writeOutput(file, await buildWebPage({ ...buildPlaygroundPage(shown, options), mask }), 'markup');
   if (keepsPasswords)
     page.print([formatNote('the page keeps the passwords that exercises use', page.style)]);
   page.print([

@@ -120,7 +120,8 @@ export const COMMAND_LINE_ERRORS = {
     hint: 'Choose another file or directory for the output.',
   },
   'command-line/not-our-file': {
-    message: '`{path}` was not written by Quorate, so it was not overwritten',
+    message:
+      '`{path}` was not written by Quorate, or has been changed since, so it was not overwritten',
     hint: 'Choose another file or directory for the output, or remove this file.',
   },
   'command-line/output-twice': {

@@ -17,8 +17,4 @@ export const EXPLORE_ERRORS = {
     exit: 3,
   },
   'explore/cannot-run': { message: 'cannot explore the cluster: {why}', hint: '{fix}' },
-  'explore/file-in-use': {
-    message: 'a finding would overwrite {path}, which `quorate explore` did not write',
-    hint: 'Pass another directory to `--out`.',
-  },
 } as const satisfies Record<string, ErrorEntry>;

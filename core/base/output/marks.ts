@@ -1,4 +1,4 @@
-/** Recognises files that Quorate wrote, which may be overwritten and must not be imported. */
+/** Recognises Quorate's formats by their first lines. A mark does not show that nobody has edited the file. */
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
@@ -6,7 +6,7 @@ import { decoderFor } from '../input/decode.ts';
 
 const END_BYTES = 2_048;
 
-const MARKS: readonly RegExp[] = [
+const REPORT_MARKS: readonly RegExp[] = [
   // JSON reports, recordings, traces and schemas.
   /^\{\s*"schema(Version)?":[^,]+,\s*"quorate":/,
   /^\{"recording":"quorate\//,
@@ -15,10 +15,14 @@ const MARKS: readonly RegExp[] = [
   /^<\?xml[^>]*>\s*<testsuites name="quorate[ "]/,
   // HTML pages: the generator tag, or for pages from older versions, the last tags in `<head>`.
   /<meta name="generator" content="Quorate">|resizes-content">\n<meta name="color-scheme"/,
-  /^## \S+ Cluster .*: /,
-  // Generated YAML and patches.
-  /^# (Written by|Found by|The cluster that) `quorate /,
+  // Markdown, TAP, grades and patches.
+  /^## [✓✗?] Cluster .*: /,
+  /^TAP version 14\r?\n(not )?ok 1 - .*\.ya?ml /,
+  /^answer,solved,/,
+  /^# Written by `quorate assess`, for /,
 ];
+
+const YAML_MARK = /^# (Written by|Found by|The cluster that) `quorate /;
 
 /** The verdict line near the end of a terminal report. */
 const VERDICT = /^ (PASS|FAIL|UNKNOWN)(, [\w ]+?)? {2}\S/m;
@@ -28,8 +32,12 @@ export function readFileHead(path: string): string {
   return readEnd(path, 'head');
 }
 
+export function hasReportMark(head: string): boolean {
+  return REPORT_MARKS.some((mark) => mark.test(head));
+}
+
 export function hasOutputMark(head: string): boolean {
-  return MARKS.some((mark) => mark.test(head));
+  return hasReportMark(head) || YAML_MARK.test(head);
 }
 
 /** Like `hasOutputMark`, but also detects text reports by heuristic. Use it to skip a file, never to overwrite one. */

@@ -3,11 +3,12 @@
  * command ends. A failed write does not stop the run, and is reported at the end.
  */
 
-import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
+import { type CommentSyntax, isReplaceable, recordChecksum, withChecksum } from './checksums.ts';
 import { forgetInputs, isInput } from './inputs.ts';
-import { hasOutputMark, readFileHead } from './marks.ts';
+import { readFileHead } from './marks.ts';
 import {
   commitTempFile,
   createParentDirectory,
@@ -19,18 +20,9 @@ import {
   withWriteErrors,
 } from './write-file.ts';
 
-/** Matches the extensions of configuration and source files, which a report never has. */
-const SOURCE_NAME = /\.(ya?ml|cfg|conf|properties|env|sh|py|[cm]?[jt]s)$/i;
-/** Matches the start of JSON, XML or HTML. Such a file is overwritten only if it has Quorate's mark. */
-const DOCUMENT = /^\s*(\{\s*"|\[\s*[{"]|<[?!a-z])/i;
-
-export interface OutputOptions {
-  /** True for a user-defined format, as from a custom reporter, whose files lack Quorate's mark. */
-  readonly isCustom?: boolean;
-}
-
 interface Output {
   readonly path: string;
+  readonly syntax: CommentSyntax | undefined;
   readonly isStream: boolean;
   /** Output is buffered in memory, so that a killed process leaves no temporary file behind. */
   readonly chunks: Uint8Array[];
@@ -49,10 +41,10 @@ let outputs: Output[] = [];
  */
 export function openOutput(
   path: string,
-  options: OutputOptions = {},
+  syntax?: CommentSyntax,
 ): (content: string | Uint8Array) => void {
-  checkOutput(path, options);
-  const output: Output = { path, isStream: isStream(path), chunks: [] };
+  checkOutput(path);
+  const output: Output = { path, syntax, isStream: isStream(path), chunks: [] };
   if (!output.isStream && outputs.some((other) => isSameFile(other, path)))
     throw new QuorateError('command-line/output-twice', { path });
   outputs.push(output);
@@ -62,27 +54,39 @@ export function openOutput(
   };
 }
 
-/** Writes a whole file at once. @throws QuorateError as {@link checkOutput} */
-export function writeOutput(path: string, content: string | Uint8Array): void {
+/**
+ * Writes a whole file, with the checksum that lets a later command replace it.
+ * @param syntax of the format's comments, if it has any
+ * @throws QuorateError as {@link checkOutput}
+ */
+export function writeOutput(path: string, content: string | Buffer, syntax?: CommentSyntax): void {
   checkOutput(path);
-  replaceFile(path, content);
+  replaceFile(path, syntax && content.length > 0 ? withChecksum(String(content), syntax) : content);
+  if (!syntax) recordChecksum(path);
+}
+
+/** Removes a file, unless the user has edited it. */
+export function removeOutput(path: string): void {
+  withWriteErrors(path, () => isReplaceable(path) && rmSync(path, { force: true }));
 }
 
 /**
  * Creates the parent folder, and checks that the file is writable and is not one of the user's files.
  * @throws QuorateError command-line/unwritable, …/output-is-input, …/not-our-file
  */
-export function checkOutput(path: string, { isCustom = false }: OutputOptions = {}): void {
+export function checkOutput(path: string): void {
   if (withWriteErrors(path, () => isStream(path))) return;
-  if (isInput(path)) throw new QuorateError('command-line/output-is-input', { path });
-  const head = readFileHead(path);
-  const looksLikeUserFile = isCustom
-    ? SOURCE_NAME.test(path) && !/\.ya?ml$/i.test(path)
-    : SOURCE_NAME.test(path) || DOCUMENT.test(head);
-  if (looksLikeUserFile && head !== '' && !hasOutputMark(head))
-    throw new QuorateError('command-line/not-our-file', { path });
+  requireReplaceable(path);
   createParentDirectory(path);
   withWriteErrors(path, () => rmSync(createTempFile(path)));
+}
+
+function requireReplaceable(path: string): void {
+  if (isInput(path)) throw new QuorateError('command-line/output-is-input', { path });
+  // A directory gets a clearer error from `createTempFile`.
+  const isFile = statSync(path, { throwIfNoEntry: false })?.isFile();
+  if (isFile && !withWriteErrors(path, () => isReplaceable(path)))
+    throw new QuorateError('command-line/not-our-file', { path });
 }
 
 /** Returns the file that other threads must append to in order to write to the open output `path`. */
@@ -102,7 +106,7 @@ export function failOutput(path: string, error: unknown): void {
 
 /** Moves all outputs into place, and returns the errors. If interrupted, skips empty outputs. */
 export function commitOutputs(isInterrupted: boolean): QuorateError[] {
-  return outputs.flatMap(({ path, isStream, chunks, draft, error }) => {
+  return outputs.flatMap(({ path, syntax, isStream, chunks, draft, error }) => {
     // Ignore a closed pipe, as in `… | head`.
     if ((error as NodeJS.ErrnoException | undefined)?.code === 'EPIPE') return [];
     if (error !== undefined) return [unwritableError(path, error)];
@@ -113,13 +117,20 @@ export function commitOutputs(isInterrupted: boolean): QuorateError[] {
     if (isInterrupted && isEmpty) return [];
 
     try {
-      if (draft === undefined) replaceFile(path, content);
-      else withWriteErrors(path, () => commitTempFile(draft, path));
+      if (draft === undefined) writeOutput(path, content, syntax);
+      else withWriteErrors(path, () => commitDraft(draft, path));
       return [];
     } catch (failure) {
       return [failure as QuorateError];
     }
   });
+}
+
+function commitDraft(draft: string, path: string): void {
+  // The user may have saved the file during the run.
+  requireReplaceable(path);
+  commitTempFile(draft, path);
+  recordChecksum(path);
 }
 
 /** Closes all outputs, and drops those that were not committed. */

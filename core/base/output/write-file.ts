@@ -23,7 +23,7 @@ const DESCRIPTOR = /^\/(dev\/(stdout$|stderr$|fd\/)|proc\/\w+\/fd\/)/;
 const LOCK_PAUSES_MS = [1, 10, 50, 200, 500, 1_000, 3_000];
 
 /**
- * Replaces a file even if it is an input, for commands that edit the user's file on request.
+ * Replaces any file, so it is only for commands that edit it on request, and for new directories. Others use `writeOutput`.
  * @throws QuorateError command-line/unwritable
  */
 export function replaceFile(path: string, content: string | Uint8Array): void {
@@ -39,11 +39,13 @@ export function replaceFile(path: string, content: string | Uint8Array): void {
   });
 }
 
-/** Whether `path` is a pipe, device or open descriptor. Write these directly: a rename would replace them. */
+/** Whether `path` is a pipe, a device, an open descriptor or a shared log. Append to these: a rename would replace them. */
 export function isStream(path: string): boolean {
   const status = statSync(path, { throwIfNoEntry: false });
   const isSpecialFile = !!status && !status.isFile() && !status.isDirectory();
-  return DESCRIPTOR.test(resolve(path)) || isSpecialFile;
+  // All commands of a step append to its summary.
+  const isStepSummary = path === process.env.GITHUB_STEP_SUMMARY;
+  return DESCRIPTOR.test(resolve(path)) || isSpecialFile || isStepSummary;
 }
 
 /** Creates an empty temporary file with the target's folder and mode, and returns its path. */

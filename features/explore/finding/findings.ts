@@ -53,8 +53,9 @@ export interface FindingGroup extends StormDiagnosis {
 export interface FindingsListener {
   /** Called when a storm fails in a new way. `draft` is its file until it has been shrunk. */
   onFailure(number: number, title: string, draft: string): void;
-  /** Saves a scenario file. If `text` is undefined, removes the draft that was saved during shrinking. */
-  onFile(path: string, text: string | undefined): void;
+  /** Saves a scenario, and returns its path, which differs if the preferred one is taken. */
+  saveFile(preferredPath: string, text: string): string;
+  removeFile(draft: string): void;
 }
 
 type Reduction = Pick<StormFinding, 'isMinimal' | 'reproduction'>;
@@ -96,15 +97,15 @@ export class FindingCollector {
 
   /** Saves a failure that is not a finding yet. Returns a function that removes its files. */
   saveDraft(trial: Trial, number: number): () => void {
-    const draft = this.fileOf(`storm-${number}`);
-    const { logs, accepted, title } = this.save({ trial, cause: undefined }, number, {}, draft);
-    if (accepted === undefined)
-      this.listener.onFailure(number, `${title} (beside other storms)`, draft);
+    const draft = this.save({ trial, cause: undefined }, number, {}, `storm-${number}`);
+    if (draft.scenario)
+      this.listener.onFailure(number, `${draft.title} (beside other storms)`, draft.scenario.file);
+    return () => this.removeDraft(draft);
+  }
 
-    return () => {
-      this.listener.onFile(draft, undefined);
-      removeLogs(logs);
-    };
+  private removeDraft({ scenario, logs }: StormFinding): void {
+    if (scenario) this.listener.removeFile(scenario.file);
+    removeLogs(logs);
   }
 
   /** Adds a failed storm to its group. Returns the group only if it is new. */
@@ -169,17 +170,17 @@ export class FindingCollector {
     const { isReal } = trials.subjects[failed.storm.subject]!;
     // If neither the cause nor the error identifies the finding, name it after the faults that remain after shrinking.
     const isNamed = cause !== undefined || failed.symptom!.isExact;
-    const draft = this.fileOf(`storm-${number}`);
 
-    let draftLogs: string | undefined;
+    const saveDraft = (trial: Trial) => this.save({ trial, cause }, number, {}, `storm-${number}`);
+    let draft = saveDraft(failed);
+    if (draft.scenario) listener.onFailure(number, title, draft.scenario.file);
     const onSmaller = (trial: Trial) => {
-      const previousLogs = draftLogs;
-      draftLogs = this.save({ trial, cause }, number, {}, draft).logs;
-      removeLogs(previousLogs);
+      const previous = draft;
+      const smaller = saveDraft(trial);
+      // An accepted storm has no file, so the earlier one is still to be removed.
+      draft = { ...smaller, scenario: smaller.scenario ?? previous.scenario };
+      removeLogs(previous.logs);
     };
-
-    onSmaller(failed);
-    if (accepted === undefined) listener.onFailure(number, title, draft);
 
     const reduce = (): Promise<Reduction & { readonly trial: Trial }> =>
       isReal
@@ -192,8 +193,7 @@ export class FindingCollector {
     const { cause: name } = this.findingOf({ trial, cause }, number);
     const groupWithSameName = this.groups.find((group) => group.finding.cause === name);
     const saved = groupWithSameName ? undefined : this.save({ trial, cause }, number, reduction);
-    listener.onFile(draft, undefined);
-    removeLogs(draftLogs);
+    this.removeDraft(draft);
     if (!saved) return void countStorm(groupWithSameName!, diagnosis);
 
     const finding = await this.withReplay(withHarmsOf(saved, diagnosis), trial, cause);
@@ -202,21 +202,23 @@ export class FindingCollector {
   }
 
   /**
-   * Writes a finding's scenario, and the logs of a real run, unless it is accepted. `draft` overrides the scenario's
-   * path.
+   * Writes a finding's scenario, and the logs of a real run, unless it is accepted. `draftName` overrides the file's
+   * name.
    */
   private save(
     diagnosis: StormDiagnosis,
     number: number,
     reduction: Reduction,
-    draft?: string,
+    draftName?: string,
   ): StormFinding {
     const finding = this.findingOf(diagnosis, number, reduction);
     if (!finding.scenario) return finding;
-    const file = draft ?? finding.scenario.file;
-    this.listener.onFile(file, finding.scenario.text);
+    const file = this.listener.saveFile(
+      this.fileOf(draftName ?? finding.cause),
+      finding.scenario.text,
+    );
     const saved = saveLogs(diagnosis.trial, this.trials.runner.directory, posix.parse(file).name);
-    return { ...finding, ...saved };
+    return { ...finding, scenario: { ...finding.scenario, file }, ...saved };
   }
 
   private fileOf(name: string): string {

@@ -131,7 +131,8 @@ describe('an ensemble', () => {
     );
     expect(code).toBe(1);
     await expect(stdout).toMatchFileSnapshot('../../golden/cli/assess.txt');
-    await expect(here.read('out.md')).toMatchFileSnapshot('../../golden/cli/assess.md');
+    const withoutChecksum = here.read('out.md').replace(/\n<!-- .* -->\n$/, '');
+    await expect(withoutChecksum).toMatchFileSnapshot('../../golden/cli/assess.md');
     expect(parseXml(here.read('out.xml')).root?.attributes).toMatchObject({
       tests: '2',
       failures: '1',

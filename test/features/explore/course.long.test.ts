@@ -49,7 +49,7 @@ async function exploreServer(leadsForMs: number, rest: string) {
     },
     ...{ verifiesDeterminism: false, isEnough: () => true, isOver: () => false },
   };
-  const listener = { onStorm() {}, onFailure() {}, onFile() {} };
+  const listener = { onStorm() {}, onFailure() {}, saveFile: String, removeFile() {} };
   return explore(await loadServer(leadsForMs, rest), runnerInThisThread(), options, listener);
 }
 

@@ -26,7 +26,7 @@ test('a search whose time is up during the opening does not pass', async () => {
     ...{ hasOpening: true, verifiesDeterminism: false, isEnough: () => false },
     isOver: () => runner.record.length > 2,
   };
-  const listener = { onStorm() {}, onFailure() {}, onFile() {} };
+  const listener = { onStorm() {}, onFailure() {}, saveFile: String, removeFile() {} };
 
   expect(await explore(loaded as LoadedScenario[], runner, options, listener)).toMatchObject({
     passed: false,

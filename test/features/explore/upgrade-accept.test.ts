@@ -37,7 +37,11 @@ test('`accept` takes the name that 0.1.5 gave a finding', async () => {
     { cause: 'no-desk-runs', because: 'known' },
   ];
   const trials = { subjects: [{ nemesis: { accept } }], runner: { directory: '' } };
-  const findings = new FindingCollector(trials as never, { onFailure() {}, onFile() {} });
+  const findings = new FindingCollector(trials as never, {
+    onFailure() {},
+    saveFile: String,
+    removeFile() {},
+  });
   // An exact symptom needs no shrinking.
   const symptom = { ...trial.symptom!, isExact: true };
   await findings.add({ trial: { ...trial, symptom }, cause: undefined }, 1);

@@ -24,7 +24,7 @@ const HOSTS = [{ name: 'm1' }, { name: 'm2' }];
 
 /** Of two hosts, with an input from outside and a step. */
 function recorded(name: string, hasEnd = true): string {
-  const path = join(folder, name);
+  const path = join(mkdtempSync(join(folder, 'run-')), name);
   const scenario = { cluster: { hosts: HOSTS, plugins: [] } } as unknown as ScenarioModel;
   const header = {
     recording: RECORDING_FORMAT,

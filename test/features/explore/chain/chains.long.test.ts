@@ -42,7 +42,7 @@ async function search(
   };
   const trials: Trial[] = [];
   const onStorm = (_: unknown, __: number, trial: Trial) => void trials.push(trial);
-  const listener = { onStorm, onFailure, onFile() {} };
+  const listener = { onStorm, onFailure, saveFile: String, removeFile() {} };
   return { ...(await explore(scenarios, runner, options, listener)), trials };
 }
 

@@ -133,7 +133,11 @@ test('a check does not lose the healing that justifies it', async () => {
 
 test('a duplicate does not hide a later failure with another symptom', async () => {
   const { trials, run } = await open();
-  const findings = new FindingCollector(trials, { onFailure() {}, onFile() {} });
+  const findings = new FindingCollector(trials, {
+    onFailure() {},
+    saveFile: String,
+    removeFile() {},
+  });
   const check: StormAction = {
     step: { expect: { cluster: 'whole' }, within: '10s' },
     phase: 'after-healing',
@@ -150,7 +154,7 @@ test('a duplicate does not hide a later failure with another symptom', async () 
 test('a duplicate is not shrunk, and does not hide a cause with other faults', async () => {
   const { trials, run } = await open();
   const onFailure = vi.fn();
-  const findings = new FindingCollector(trials, { onFailure, onFile() {} });
+  const findings = new FindingCollector(trials, { onFailure, saveFile: String, removeFile() {} });
   for (const culprit of [kill('b'), kill('b'), fault('power-off', ['b'], { host: 'b' })])
     await findings.add(
       { trial: await run([...harmless(5), ...healed(culprit)]), cause: undefined },

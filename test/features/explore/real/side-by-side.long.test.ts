@@ -34,7 +34,7 @@ test('storms that collide are repeated alone, and the search passes', ({ expect 
       forget(run);
     });
 
-    const listener = { onStorm() {}, onFailure() {}, onFile() {} };
+    const listener = { onStorm() {}, onFailure() {}, saveFile: String, removeFile() {} };
     const result = await explore([scenario], runner, OPTIONS, listener);
     expect(result).toMatchObject({ passed: true, storms: 2, failed: 0, findings: [] });
     expect(result.codedNotes!.filter(({ code }) => code === 'explore/passed-alone')).toHaveLength(
