@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { LoadOptions } from '../../../features/import/load-project.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
+import { checkOutcomePath } from '../../../features/real/compare/saved.ts';
 import {
   type FormerCluster,
   findFormerScenario,
@@ -60,6 +61,8 @@ export async function compareCommand(
   if (problems.length + errors.length > 0) return USAGE_EXIT;
 
   const scenarios = runs.map(({ scenario }) => scenario);
+  if (flags.save) scenarios.forEach(checkOutcomePath);
+
   const formerScenarios = new Map<string, Promise<ScenarioModel[]>>();
   const loadOnFormerCluster = (cluster: FormerCluster) =>
     formerScenarios.getOrInsertComputed(JSON.stringify(cluster), () => {

@@ -7,6 +7,8 @@ import { existsSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { readText } from '../../../core/base/input/text.ts';
+import { readFileHead } from '../../../core/base/output/marks.ts';
+import { checkOutput } from '../../../core/base/output/outputs.ts';
 import { createParentDirectory, replaceFile } from '../../../core/base/output/write-file.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
@@ -27,6 +29,8 @@ import type { UnconfirmedCheck } from './unconfirmed.ts';
 import { checksOutsideFingerprint, savedFor, withFailureDetails } from './upgrade/index.ts';
 
 const FORMAT = 1;
+/** How a file of this format begins, even if the rest is damaged. */
+const FILE_START = /^\{\s*"format": 1,\s*"scenarios":/;
 
 interface SavedOutcomes {
   readonly format: number;
@@ -99,6 +103,13 @@ function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): b
 export function hasOutcomeOfIdleMachine(scenario: ScenarioModel): boolean {
   const outcomes = readOrEmpty(savedOutcomePath(scenario));
   return outcomes.filter(savedFor(scenario)).some(({ overload }) => !overload);
+}
+
+/** `--save` edits and repairs saved outcomes, but no other file at their path. @throws QuorateError as {@link checkOutput} */
+export function checkOutcomePath(scenario: ScenarioModel): void {
+  const file = savedOutcomePath(scenario);
+  const hasOutcomes = readOrEmpty(file).length > 0 || FILE_START.test(readFileHead(file));
+  if (existsSync(file) && !hasOutcomes) checkOutput(file);
 }
 
 /** Replaces the saved outcome of this scenario, and keeps the outcomes of other matrix cells. */
