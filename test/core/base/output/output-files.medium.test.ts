@@ -108,8 +108,9 @@ describe('output files', () => {
     expect(read('out/a.txt')).toContain('PASS');
   });
 
-  test('a merged report has only its own checksum', async () => {
-    await run('--reporter', 'json=shard.json');
+  test('a merged exploration has only its own checksum', async () => {
+    const shard = JSON.parse(readFileSync('test/fixtures/reports/0.1.10/findings.json', 'utf8'));
+    writeOutput(at('shard.json'), `${JSON.stringify(shard, undefined, 2)}\n`, 'json');
     await quorate(['merge-reports', 'shard.json', '--reporter', 'json=all.json'], {}, folder);
     expect(read('all.json').match(/\$comment/g)).toHaveLength(1);
   });
