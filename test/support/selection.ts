@@ -21,7 +21,7 @@ export interface Entry {
 }
 
 /** Of a collection's total cost. */
-const SAMPLED_SHARE = 1 / 5;
+const SAMPLED_SHARE = 1 / 8;
 
 /** Any test may depend on these. */
 const SHARED_BY_ALL = ['test/support', 'vitest.config.ts', 'package-lock.json'];

@@ -17,19 +17,19 @@ test('without a seed, everything is played', () => {
   expect(select(ENTRIES, (entry) => entry, readSelection({}))).toEqual(ENTRIES);
 });
 
-test('a seed always draws the same fifth, and every entry has its turn', () => {
-  expect(selected('a')).toHaveLength(10);
+test('a seed always draws the same eighth, and every entry has its turn', () => {
+  expect(selected('a')).toHaveLength(7);
   expect(selected('a', [], ENTRIES.toReversed())).toEqual(selected('a').toReversed());
   expect(new Set(SEEDS.flatMap((seed) => selected(seed)))).toEqual(new Set(ENTRIES));
 });
 
-test('the sample is a fifth of the cost, but has room for an entry that costs more', () => {
+test('the sample is an eighth of the cost, but has room for an entry that costs more', () => {
   const huge = { name: 'huge', paths: [], cost: 50 };
   const samples = SEEDS.map((seed) => selected(seed, [], [huge, ...ENTRIES]));
   const others = samples.filter((sample) => !sample.includes(huge));
 
   expect(others.length).toBeLessThan(samples.length);
-  expect(new Set(others.map(({ length }) => length))).toEqual(new Set([20]));
+  expect(new Set(others.map(({ length }) => length))).toEqual(new Set([13]));
 });
 
 test('a change to a helper of all tests touches every entry', () => {

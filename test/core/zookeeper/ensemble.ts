@@ -4,6 +4,7 @@
  */
 
 import type { InvariantDefinition, TraceEvent } from '../../../core/plugin/index.ts';
+import { changeLaunchContext } from '../../../core/plugin/internal.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
 import type { Program, System } from '../../../core/simulator/host/system.ts';
@@ -253,6 +254,8 @@ export async function ensemble(options: EnsembleOptions): Promise<EnsembleRun> {
     ...(options.release && { release: options.release }),
     main(sys, state) {
       if (options.jvmFlags !== undefined) sys.env.set('SERVER_JVMFLAGS', options.jvmFlags);
+      // As in a built-in stage, the ensemble stands for one that first started long ago.
+      changeLaunchContext(sys, { isInBuiltInStage: true });
       return quorumPeerMain.main(sys, state);
     },
   };

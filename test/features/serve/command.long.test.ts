@@ -48,7 +48,7 @@ describe('a program that starts it', () => {
       hosts: Object.fromEntries(
         ['m1', 'm2', 'm3'].map((host) => [host, expect.stringMatching(/^127\.0\.0\.1:\d+$/)]),
       ),
-      control: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+$/),
+      control: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/[\w-]{22}$/),
     });
     const sessions = await Promise.all(Object.values(ready.hosts).map((host) => openSession(host)));
     for (const { id } of sessions) expect(id).not.toBe(0n);
@@ -104,6 +104,16 @@ test('a user sees the addresses and the steps, and stops it with Ctrl-C', async 
   const { code, stdout } = await serving.ended;
   expect(code).toBe(0);
   expect(stdout).toMatch(/of virtual time in .* seed 1 {3}trace [0-9a-f]{12}\n$/);
+});
+
+test('without `--token`, only the whole printed URL gives access', async () => {
+  const { control = '' } = (await served([CLUSTER])).ready;
+  const statusOf = async (url: string) => (await ask(url)).status;
+
+  expect(await statusOf(`${control}/hosts`)).toBe(200);
+  expect(await statusOf(control)).toBe(200);
+  expect(await statusOf(`${control}x/hosts`)).toBe(401);
+  expect(await statusOf(new URL('/hosts', control).href)).toBe(401);
 });
 
 test('steps sent to the control endpoint are printed too', async () => {

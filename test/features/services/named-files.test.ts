@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { scanNamedFiles } from '../../../features/services/file-secrets.ts';
-import { findNamedFiles } from '../../../features/services/named-files.ts';
+import { findInputs } from '../../../features/services/inputs.ts';
 import { stub } from '../../support/stub.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
@@ -38,7 +38,7 @@ test.each<[string, Record<string, string>]>([
 ])('`%s` needs its files', (line, needed) => {
   const others = { unused: '', 'node_modules/.bin/tool': '', '.git/config': '' };
   const { root, scenario } = scenarioWith(line, { ...needed, ...others });
-  const found = findNamedFiles(scenario).map(({ path }) => relative(root, path));
+  const found = findInputs(scenario).files.map(({ path }) => relative(root, path));
   expect(found.sort()).toEqual(Object.keys(needed).sort());
 });
 
@@ -55,13 +55,17 @@ test.each([
   ['server.key', 'MadeUp4711\n', ['MadeUp4711']],
 ])('%s with `%s` has the secrets %j', (name, text, secrets) => {
   const { scenario } = scenarioWith(`run ${name}`, { [name.split(' ')[0]!]: text });
-  expect([...scanNamedFiles(scenario).mask.secrets]).toEqual(secrets);
+  expect([...scanNamedFiles(scenario, findInputs(scenario)).mask.secrets]).toEqual(secrets);
 });
 
 test('a plain word is masked only where it is declared', () => {
-  const { scenario } = scenarioWith('db a.env', { 'a.env': 'USER=postgres\nPASSWORD=postgres\n' });
-  const { files, mask } = scanNamedFiles(scenario);
-  expect(scanNamedFiles(scenario, new Set(['postgres'])).files[0]!.text).not.toContain('masked');
+  const { scenario } = scenarioWith('db a.properties', {
+    'a.properties': 'USER=postgres\nPASSWORD=postgres\n',
+  });
+  const { files, mask } = scanNamedFiles(scenario, findInputs(scenario));
+  expect(
+    scanNamedFiles(scenario, findInputs(scenario), new Set(['postgres'])).files[0]!.text,
+  ).not.toContain('masked');
   expect([files[0]!.text, mask.secrets.size]).toEqual(['USER=postgres\nPASSWORD=masked-word\n', 0]);
 });
 
@@ -71,9 +75,7 @@ test('a list of accounts, and a link out of the project, are not copied', () => 
   symlinkSync(join(tempProject({ private: '' }).root, 'private'), join(root, 'notes'));
   symlinkSync('inside', join(root, 'alias'));
 
-  expect(scanNamedFiles(scenario).files.map(({ obstacle }) => obstacle)).toEqual([
-    'it has more than 100 secrets',
-    'it is a link to a file elsewhere',
-    undefined,
-  ]);
+  expect(
+    scanNamedFiles(scenario, findInputs(scenario)).files.map(({ obstacle }) => obstacle),
+  ).toEqual(['it has more than 100 secrets', 'it is a link to a file elsewhere', undefined]);
 });

@@ -1,12 +1,15 @@
 /** Which of the inherited variables hold secrets. */
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { inheritedSecrets } from '../../../features/services/output-secrets.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { outsideSecrets } from '../../../features/services/output-secrets.ts';
+import { stub } from '../../support/stub.ts';
 
 function printed(name: string, value: string): string {
   vi.stubEnv(name, value);
   onTestFinished(() => void vi.unstubAllEnvs());
-  return inheritedSecrets().inData(`uses ${value} now`);
+  const scenario = stub<ScenarioModel>({ cluster: { plugins: [], hosts: [] }, timeline: [] });
+  return outsideSecrets(scenario).inData(`uses ${value} now`);
 }
 
 test.each([

@@ -3,8 +3,9 @@
  * gets. `PROJECTS=10` plants 200.
  */
 
+import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
@@ -125,7 +126,9 @@ test.each(projects.map((secrets, at) => ({ at, secrets })))(
     const paths = globSync(['**', '**/.*'], { cwd: faults }).map((name) => join(faults, name));
     const texts = [
       ['the screen', init.stdout + init.stderr + run.stdout + run.stderr],
-      ...paths.filter((path) => statSync(path).isFile()).map((path) => [path, readFileSync(path, 'utf8')]),
+      ...paths
+        .filter((path) => statSync(path).isFile())
+        .map((path) => [path, readFileSync(path, 'utf8')]),
     ];
     const leaks = secrets.flatMap(({ text, place }) => {
       const [where, found] = texts.find(([, content]) => content.includes(text)) ?? [];
@@ -136,3 +139,48 @@ test.each(projects.map((secrets, at) => ({ at, secrets })))(
     expect(paths).toContain(join(faults, 'logs/s/app/App.log'));
   },
 );
+
+test("a run's directory has the names that it used, and reruns with the user's own values", async () => {
+  const scenario = `
+cluster:
+  programs: { Show: { image: app.tar, dotenv: .env, env-file: [app.vars], entrypoint: "sh -c 'echo \${{ dotenv.PORT }} $URL $NAME'" } }
+  hosts: { database: {} }
+timeline: [{ host: database, run: Show, expect: { contains: 5432 database/ } }]`;
+  const { root, read } = imageProject({
+    's.yaml': scenario,
+    '.env': 'PORT=5432\nHOST=database\nOTHER=1',
+    'app.vars': 'URL=${HOST}/\nNAME=sunshine',
+  });
+  buildImage('redis', join(root, 'app.tar'));
+  await start(['run', 's.yaml', '--allow-commands', '--keep-logs', 'logs'], {}, root).ended;
+
+  expect(read('logs/s/scenario.files/.env.txt')).toBe('PORT=\nHOST=\n');
+  expect(read('logs/s/scenario.files/app.vars.txt')).toBe('URL=\nNAME=\n');
+  expect(read('logs/s/database/Show.log')).toBe('5432 database/ …\n');
+
+  const env = { ...process.env, QUORATE: resolve('bin/quorate.js') };
+  const rerunIn = (cwd: string) =>
+    spawnSync('sh', [join(root, 'logs/s/rerun.sh')], { cwd, env, encoding: 'utf8' });
+  expect(rerunIn(root)).toMatchObject({ status: 0 });
+  expect(rerunIn(join(root, 'bin'))).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('needs ./.env'),
+  });
+});
+
+test('`-u` writes no private value into a transcript', async () => {
+  const scenario = `
+cluster:
+  programs: { Show: { command: ". ./app.env; echo logs in with $SHOP" } }
+  hosts: { c: {} }
+timeline:
+  - transcript: |
+      root@c:~# Show
+      nothing
+`;
+  const { root, read } = imageProject({ 's.yaml': scenario, 'app.env': 'SHOP=sunshine' });
+  const run = await start(['run', 's.yaml', '--allow-commands', '-u'], {}, root).ended;
+
+  expect(run.stderr).toContain('not updated');
+  expect(read('s.yaml') + run.stdout).not.toContain('sunshine');
+});

@@ -1,6 +1,5 @@
 /** `run --watch`: reruns after a file change or a key press. */
 
-import { SignalHandler } from '../../../signal-handler.ts';
 import { basename, relative, resolve } from 'node:path';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
 import { SIGNAL_EXIT } from '../../../../report/exit-code.ts';
@@ -8,6 +7,7 @@ import { type Style, styleForStream } from '../../../../report/text/style.ts';
 import { pluralize } from '../../../../report/text/units.ts';
 import type { RunFlags } from '../../../flags/run-flags.ts';
 import { readTargets } from '../../../selection/targets.ts';
+import { SignalHandler } from '../../../signal-handler.ts';
 import type { Verdicts } from './affected.ts';
 import { WatchedFiles } from './files.ts';
 import { RoundProcess } from './round-process.ts';
@@ -64,7 +64,9 @@ class Watch {
     this.style = styleForStream(flags.color, process.stderr);
     this.seed = flags.seed ?? flags.seeds?.at(-1) ?? 1;
     this.files = new WatchedFiles(paths, (changed) => this.onFilesChanged(changed));
-    const interruption: SignalHandler = new SignalHandler(() => this.stop(SIGNAL_EXIT[interruption.signal!]));
+    const interruption: SignalHandler = new SignalHandler(() =>
+      this.stop(SIGNAL_EXIT[interruption.signal!]),
+    );
   }
 
   /** Returns the exit code. */

@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 import { play } from '../../../support/play.ts';
 import { IDLE, TWO } from '../support.ts';
 
-/** The rule that fails a run in which a member runs `start`, then `between` happens, and it starts again. */
-async function verdict(start: string, ...between: object[]) {
+/** The notes of a run in which a member runs `start`, then `between` happens, and it starts again. */
+async function notesOf(start: string, ...between: object[]) {
   using project = mkdtempDisposableSync(join(tmpdir(), 'shared-'));
   const Member = { ...IDLE, command: `${start}; echo is up; exec sleep 1000`, cwd: project.path };
   const cluster = { plugins: [], programs: { Member }, hosts: TWO };
@@ -19,21 +19,22 @@ async function verdict(start: string, ...between: object[]) {
     { expect: { count: 'up Member', is: 2 }, within: '1m', for: '100ms' },
   ];
   const { result } = await play({ cluster, timeline }, { allowCommands: true });
-  return result.failure?.by ?? 'passed';
+  expect(result.failure).toBeUndefined();
+  return result.vacuous.map(({ code }) => code).join() || 'no note';
 }
 
 test.each([
   ['check/data-outside-disk', 'cat dump || { echo a > dump; sleep 0.1; }'],
   ['check/data-outside-disk', 'mkdir -p db; cat db/dump; echo a > new$$; mv new$$ db/dump'],
-  ['passed', 'echo a >> trace.txt'],
-  ['passed', 'cd ${{ data }}; cat dump || echo a > dump'],
+  ['no note', 'echo a >> trace.txt'],
+  ['no note', 'cd ${{ data }}; cat dump || echo a > dump'],
 ])('%s for a member that runs `%s`', async (expected, start) => {
-  expect(await verdict(start)).toBe(expected);
+  expect(await notesOf(start)).toBe(expected);
 });
 
 test('a simulated `rm -f` that finds nothing has not wiped the member', async () => {
-  const wipe = (run: string) => verdict('true', { host: 's1', run });
+  const wipe = (run: string) => notesOf('true', { host: 's1', run });
 
   expect(await wipe('rm -rf /var/lib/member/*')).toBe('check/script-incomplete');
-  expect(await wipe('touch /tmp/a; rm -f /tmp/a')).toBe('passed');
+  expect(await wipe('touch /tmp/a; rm -f /tmp/a')).toBe('no note');
 });

@@ -76,7 +76,7 @@ test('secrets stay in their files', async () => {
   expect(programs.Redis).toMatchObject({
     dotenv: '../.env',
     'env-file': ['../db.env'],
-    command: '--requirepass ${{dotenv.DB_PASSWORD}} --port 7000',
+    command: '--requirepass ${{dotenv.DB_PASSWORD}} --port ${{dotenv.PORT}}',
   });
   expect(programs.Cli.entrypoint).toBe(
     'redis-cli -p 7000 --no-auth-warning -a ${{dotenv.DB_PASSWORD}}',
@@ -248,10 +248,10 @@ test('an import for the simulator does not need the value of `read_only`', async
   expect(await run('init tests --conf compose.yaml')).toMatchObject({ code: 0 });
 });
 
-test('only commands and variables refer to a secret, whatever shows that it is one', async () => {
+test('commands and variables refer to the values of .env, whatever their names', async () => {
   const db = {
     image: 'db:${TAG_KEY}',
-    command: 'db ${ARGS}',
+    command: 'db "${ARGS}"',
     environment: { A: '${ADMIN_PW}', B: '${HOOK}', DB_PASSWORD: '${BASE}' },
     volumes: ['${SSL_KEY}:/key:ro'],
     secrets: ['login'],
@@ -259,16 +259,31 @@ test('only commands and variables refer to a secret, whatever shows that it is o
   const dotenv =
     'TAG_KEY=1\nARGS=--requirepass x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key\nHOOK=https://example.org/a1b2c3d4e5f6g7h8';
   const text = stringify({ services: { db }, secrets: { login: { file: 'key' } } });
-  const { programs, secrets, stdout } = await convert(text, { '.env': dotenv, key: '' });
+  const { programs, secrets } = await convert(text, { '.env': dotenv, key: '' });
 
   expect(programs.Db).toMatchObject({
     image: 'db:1',
-    command: 'db --requirepass x',
+    command: 'db ${{dotenv.ARGS}}',
     env: { A: '${{dotenv.ADMIN_PW}}', B: '${{dotenv.HOOK}}', DB_PASSWORD: '${{dotenv.BASE}}' },
     volumes: ['../key:/key:ro', '../key:/run/secrets/login:ro'],
   });
-  expect(stdout).toContain('`command` has a secret of .env');
   expect(secrets).toEqual([{ file: '../key' }]);
+});
+
+test.each([
+  [{ services: { db: { image: 'db', command: 'db ${ARGS}' } } }, 'command'],
+  [{ services: { db: { image: 'db', environment: ['${PAIR}'] } } }, 'environment'],
+  [{ include: ['inner/compose.yaml'] }, 'environment'],
+])('%j is refused, since no reference could stand for its value', async (compose, key) => {
+  const { code, stdout, stderr } = await init(stringify(compose), {
+    '.env': 'ARGS=-a sesame\nPAIR=A=sesame',
+    'inner/compose.yaml': 'services: { db: { image: db, environment: { A: "${INNER}" } } }',
+    'inner/.env': 'INNER=sesame',
+  });
+
+  expect(code).toBe(2);
+  expect(stdout + stderr).toMatch(new RegExp(`\`${key}\`.* has a private value`));
+  expect(stdout + stderr).not.toContain('sesame');
 });
 
 test('names what is lost below the keys that it converts', async () => {

@@ -1,0 +1,79 @@
+/** `--watch` and the protection of files know what real programs read. */
+
+import { statSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { buildImage, imageProject } from '../../../../features/services/image/support.ts';
+import { Watching } from './watching.ts';
+
+const IN_IMAGE = `
+cluster:
+  programs:
+    Show:
+      image: app.tar
+      dotenv: .env
+      env-file: [app.vars]
+      volumes: ["./my.conf:/my.conf:ro", "./conf:/conf:ro"]
+      entrypoint: sh -c 'echo \${{ dotenv.A }} $B $(cat /my.conf /conf/*)'
+  hosts: { c: {} }
+timeline: [{ host: c, run: Show, expect: a b c d }]
+`;
+
+const ON_MACHINE = `
+cluster:
+  programs: { Show: { command: "echo x >> runs.txt; sh show.sh" } }
+  hosts: { c: {} }
+timeline: [{ host: c, run: Show, expect: a }]
+`;
+
+function project() {
+  const made = imageProject({
+    'image.yaml': IN_IMAGE,
+    '.env': 'A=a',
+    'app.vars': 'B=b',
+    'my.conf': 'c\n',
+    'conf/one': 'd\n',
+    'machine.yaml': ON_MACHINE,
+    'show.sh': 'echo a',
+    'runs.txt': '',
+  });
+  buildImage('redis', join(made.root, 'app.tar'));
+  return made;
+}
+
+test('an edit of any input reruns the scenario that reads it, and its own writes do not', async () => {
+  const { root, write } = project();
+  const watching = new Watching(root, 'image.yaml', 'machine.yaml', '--allow-commands');
+  onTestFinished(async () => {
+    watching.type('q');
+    await watching.code;
+  });
+  expect(await watching.round()).toMatch(/2 passed/);
+
+  const edits = [
+    ['.env', 'A=1', '1 b c d'],
+    ['app.vars', 'B=2', '1 2 c d'],
+    ['my.conf', '3\n', '1 2 3 d'],
+    ['conf/two', '4\n', '1 2 3 d 4'],
+    ['show.sh', 'echo edited', 'edited'],
+  ];
+  for (const [file, text, output] of edits) {
+    write(file, text);
+    const screen = await watching.round();
+    expect(screen).toContain(`changed ${file}\n`);
+    expect(screen).toContain('the change affects 1 of 2');
+    expect(screen).toContain(output);
+  }
+
+  utimesSync(join(root, 'app.tar'), new Date(), new Date());
+  expect(await watching.round()).toContain('changed app.tar\n');
+});
+
+test.each(['app.tar', 'my.conf', '.env', 'app.vars'])('no report replaces %s', async (input) => {
+  const { root, run } = project();
+  const { size } = statSync(join(root, input));
+  const { code, stderr } = await run(`run image.yaml --allow-commands --reporter json=${input}`);
+
+  expect([code, statSync(join(root, input)).size]).toEqual([2, size]);
+  expect(stderr).toContain('is an input of this command');
+});
