@@ -85,10 +85,12 @@ export class WatchedFiles {
     );
   }
 
-  /** Whether a real program may have made the last change of this file, so that a rerun would cause the next. */
+  /** Whether a real program may have made the last change of this file. */
   mayBeWrittenByRun(path: string, runEndEpochMs: number): boolean {
     if (!this.list.writableFiles.includes(path)) return false;
-    return (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) <= runEndEpochMs;
+
+    // Unlike the time of modification, `ctime` also shows a rename. A removal shows in the directory.
+    return statSync(nearestExisting(path)).ctimeMs <= runEndEpochMs;
   }
 
   /** A volume may be the whole project, in which Quorate's own outputs appear too. */

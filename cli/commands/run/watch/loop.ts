@@ -52,6 +52,11 @@ class Watch {
   };
   /** Infinite while a round runs. */
   private roundEndEpochMs = Infinity;
+  private roundNumber = 0;
+  /** The files whose changes the current round has taken for its own. */
+  private readonly ignoredFiles = new Set<string>();
+  /** By path: the last round during which a file has changed that a real program may write. */
+  private readonly roundOfWrite = new Map<string, number>();
   private seed: number;
   private exitCode: number | undefined;
   private wake: () => void = () => {};
@@ -89,6 +94,8 @@ class Watch {
 
       this.args = this.requestedArgs ?? this.args;
       this.requestedArgs = undefined;
+      this.roundNumber++;
+      this.ignoredFiles.clear();
       this.roundEndEpochMs = Infinity;
       await this.rounds.run(this.args, this.state);
       this.roundEndEpochMs = Date.now();
@@ -103,6 +110,8 @@ class Watch {
 
   /** Resolves when a file change or a key press requests a rerun, or when the user quits. */
   private idle(): Promise<void> {
+    for (const file of this.ignoredFiles)
+      this.printStatus(`${file} keeps changing during runs; if you have edited it, press r`);
     this.printStatus(`watching ${pluralize(this.files.count, 'file')}   ${KEYS}`);
     return new Promise((resolve) => {
       this.wake = resolve;
@@ -128,9 +137,10 @@ class Watch {
   }
 
   private onFilesChanged(changed: readonly string[]): void {
-    const files = changed.filter(
-      (file) => !this.files.mayBeWrittenByRun(file, this.roundEndEpochMs),
+    const { own = [], edited: files = [] } = Object.groupBy(changed, (file) =>
+      this.isWrittenByRuns(file) ? 'own' : 'edited',
     );
+    for (const file of own) this.ignoredFiles.add(relative('', file));
     if (files.length === 0) return;
 
     const names = files.map((file) => relative('', file)).sort();
@@ -145,6 +155,18 @@ class Watch {
     if (hasNewCode) this.state.codeChanges++;
     if (hasNewSettings || hasNewCode) this.needsNewProcess = true;
     this.runAffected(this.requestedArgs ?? this.args);
+  }
+
+  /**
+   * A change during a round may be the user's or a program's. It gets one rerun. If the file changes in that one too,
+   * a further rerun would never be the last.
+   */
+  private isWrittenByRuns(file: string): boolean {
+    if (!this.files.mayBeWrittenByRun(file, this.roundEndEpochMs)) return false;
+
+    const previous = this.roundOfWrite.get(file) ?? -Infinity;
+    this.roundOfWrite.set(file, this.roundNumber);
+    return previous >= this.roundNumber - 1;
   }
 
   private onKey(key: string): void {

@@ -13,7 +13,7 @@ export interface WatchList {
   readonly conf: { readonly directories: readonly string[]; readonly names: readonly string[] };
   /** Volumes and images, in which any change counts. */
   readonly inputDirectories: readonly string[];
-  /** The files that a real program may write by itself. Only a change between two rounds counts. */
+  /** The files that a real program may write by itself. */
   readonly writableFiles: readonly string[];
   /** Set if a file has an error. What that file refers to is then missing from the lists. */
   readonly isIncomplete: boolean;

@@ -1,6 +1,6 @@
 /** `--watch` and the protection of files know what real programs read. */
 
-import { statSync, utimesSync } from 'node:fs';
+import { renameSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { buildImage, imageProject } from '../../../../features/services/image/support.ts';
@@ -21,7 +21,7 @@ timeline: [{ host: c, run: Show, expect: a b c d }]
 
 const ON_MACHINE = `
 cluster:
-  programs: { Show: { command: "echo x >> runs.txt; sh show.sh" } }
+  programs: { Show: { command: "echo x >> runs.txt; sh show.sh; cat my.txt" } }
   hosts: { c: {} }
 timeline: [{ host: c, run: Show, expect: a }]
 `;
@@ -36,6 +36,8 @@ function project() {
     'machine.yaml': ON_MACHINE,
     'show.sh': 'echo a',
     'runs.txt': '',
+    'my.txt': '',
+    'old.txt': 'moved',
   });
   buildImage('redis', join(made.root, 'app.tar'));
   return made;
@@ -48,7 +50,11 @@ test('an edit of any input reruns the scenario that reads it, and its own writes
     watching.type('q');
     await watching.code;
   });
-  expect(await watching.round()).toMatch(/2 passed/);
+  await watching.shows(/runs.txt keeps changing during runs/);
+  await watching.round();
+
+  renameSync(join(root, 'old.txt'), join(root, 'my.txt'));
+  expect(await watching.round()).toContain('moved');
 
   const edits = [
     ['.env', 'A=1', '1 b c d'],
