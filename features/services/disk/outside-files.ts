@@ -5,7 +5,7 @@
  * directory, or at a path that the program names, anybody may have written it. There it counts only if it is read back.
  */
 
-import { readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
+import { fstatSync, readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
@@ -18,6 +18,8 @@ const LOG_NAME = /\.(log|out|err)$/;
 const ABSOLUTE_PATH = /(?<=^|[\s=:,'"<>])(?:\/[\w.@+-]+)+/g;
 /** These are large, and no service keeps its data there. */
 const UNSEARCHED = ['.git', 'node_modules'];
+/** Editors and build tools keep writing and reading these while a test runs. */
+const TOOL_DIRECTORY = /^\.(.*cache|gradle|idea|next|quorate.*|venv|vscode)$/;
 const KERNEL_PATH = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;
 
 export interface OutsideFile {
@@ -68,7 +70,7 @@ export function findOutsideFiles(
 
 /**
  * The files with content that have changed in the members' working directories. All hosts share these directories, and
- * they outlive the run. Hidden directories are left out, since tools keep writing their caches there.
+ * they outlive the run.
  */
 export function findSharedFiles(
   launches: readonly Launch[],
@@ -76,11 +78,14 @@ export function findSharedFiles(
   maxFiles: number,
 ): OutsideFile[] {
   const directories = unique(launches.flatMap(({ container, cwd }) => (container ? [] : cwd)));
+  // Quorate's own output may be redirected there, and somebody may follow it.
+  const ownOutputs = [1, 2].map((descriptor) => fstatSync(descriptor).ino);
 
-  return filesAt(directories, maxFiles, (name) => name.startsWith('.')).flatMap((path) => {
+  return filesAt(directories, maxFiles, (name) => TOOL_DIRECTORY.test(name)).flatMap((path) => {
     const status = statusOf(path);
     if (!status?.isFile() || status.size === 0 || status.ctimeMs < sinceEpochMs) return [];
-    return isHarmlessFile(path) ? [] : { path, status, isHarmlessIfUnread: true };
+    if (isHarmlessFile(path) || ownOutputs.includes(status.ino)) return [];
+    return { path, status, isHarmlessIfUnread: true };
   });
 }
 

@@ -3,9 +3,16 @@
  * that restarts here may load what another host or an earlier run has left, or what a step has failed to wipe.
  */
 
-import { displayPath } from '../../../core/base/util/paths.ts';
+import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
+import { displayPath, isInside } from '../../../core/base/util/paths.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
+import { CACHE_DIRECTORY_MODE } from '../../../core/workers/user-cache.ts';
+import { cacheDirectory } from '../../real/machine/cache.ts';
+import { statusOf } from '../image/root-paths.ts';
+import type { Launch } from '../keeper/protocol.ts';
 import type { MemberStates } from '../member-states.ts';
 import type { StartedCommands } from '../started-commands.ts';
 import { findSharedFiles, mayHoldData, type OutsideFile } from './outside-files.ts';
@@ -15,6 +22,7 @@ const MAX_FILES_AT_START = 2_000;
 
 export class SharedFiles {
   private readonly sinceEpochMs = Date.now();
+  private hasRestart = false;
   private readonly found = new Map<string, OutsideFile>();
 
   constructor(
@@ -27,19 +35,57 @@ export class SharedFiles {
     this.timelineRun.timeline.on(EVENT_KIND.started, (record) => {
       if (!members.has(record)) return;
 
-      const launches = this.commands.firstLaunches.map(({ launch }) => launch);
-      for (const file of findSharedFiles(launches, this.sinceEpochMs, MAX_FILES_AT_START))
-        this.found.getOrInsert(file.path, file);
+      this.hasRestart = true;
+      this.search(MAX_FILES_AT_START);
     });
   }
 
   /** Call at the end of the run. */
   observe(): void {
-    const { scenario, observe } = this.timelineRun;
-    const file = this.found.values().find((found) => mayHoldData(found, this.sinceEpochMs));
-    if (!file) return;
+    if (this.hasRestart) this.search(Infinity);
+    const used = [...this.found.values()].filter((file) => mayHoldData(file, this.sinceEpochMs));
+    const directories = this.launches.flatMap(({ container, cwd }) => (container ? [] : cwd));
+    const [file] = unique(directories).flatMap((directory) => {
+      const inside = used.flatMap(({ path }) => (isInside(path, directory) ? path : []));
+      return [...inside, ...withLeftovers(directory, inside)];
+    });
+    if (file === undefined) return;
 
-    const path = displayPath(process.cwd(), file.path);
+    const { scenario, observe } = this.timelineRun;
+    const path = displayPath(process.cwd(), file);
     observe({ kind: 'file-shared', path }, { title: 'timeline', at: scenario.at });
+  }
+
+  private get launches(): Launch[] {
+    return this.commands.firstLaunches.map(({ launch }) => launch);
+  }
+
+  private search(maxFiles: number): void {
+    for (const file of findSharedFiles(this.launches, this.sinceEpochMs, maxFiles))
+      this.found.getOrInsert(file.path, file);
+  }
+}
+
+/**
+ * Remembers these files of a directory, and returns those of this and earlier runs that still exist. A later run may
+ * only read such a file, and could then not tell it from the user's configuration.
+ */
+function withLeftovers(directory: string, paths: readonly string[]): string[] {
+  const record = cacheDirectory('shared-files', directory);
+  const identityOf = (path: string) => `${statusOf(path)?.birthtimeMs} ${path}`;
+  try {
+    if (paths.length > 0) {
+      mkdirSync(dirname(record), { recursive: true, mode: CACHE_DIRECTORY_MODE });
+      appendFileSync(record, paths.map((path) => `${identityOf(path)}\n`).join(''));
+    }
+    return readFileSync(record, 'utf8')
+      .split('\n')
+      .flatMap((line) => {
+        const path = line.slice(line.indexOf(' ') + 1);
+        return statusOf(path) && identityOf(path) === line ? path : [];
+      });
+  } catch {
+    // Usually there is no record.
+    return [];
   }
 }

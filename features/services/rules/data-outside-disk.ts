@@ -12,7 +12,7 @@ declare module '../../../core/base/observation.ts' {
   interface Observations {
     /** The files that were written before a power failure, outside the isolated disk. */
     'files-spared': { host: string; paths: readonly string[]; isInContainer: boolean };
-    /** A member has started while its working directory had a file from this run, which was then used. */
+    /** A member has started while its working directory had a file from this run or an earlier one. */
     'file-shared': { path: string };
   }
 }
@@ -46,7 +46,7 @@ export const dataOutsideDisk: Rule = {
     },
 
     'file-shared': ({ path }) => ({
-      message: msg`[data-in-project] a member has restarted with ${path} from this run in its working directory, which all hosts and later runs share`,
+      message: msg`[data-in-project] a member may have loaded ${path}, which a run has written to the working directory that all hosts and runs share`,
       hint: msg`[use-data-directory] Make the service keep its data in \`\${{ data }}\`, and delete the file.`,
     }),
   },
@@ -68,7 +68,7 @@ export function examples(): Example[] {
     {
       shows: 'a file in the working directory',
       observation: { kind: 'file-shared', path: 'dump.rdb' },
-      gives: { says: 'restarted with dump.rdb' },
+      gives: { says: 'may have loaded dump.rdb' },
     },
     {
       shows: 'all data is on the disk',

@@ -1073,8 +1073,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'volume-forms': '`/PATH`、`tmpfs:/PATH`、`./SOURCE:/PATH` 或 `./SOURCE:/PATH:ro`',
   'data-in-layer': '{1} 上的一个容器在它的卷之外写入了 {2}，断电不会使那里丢失任何内容',
   'overdue-server': '故障已经结束一分多钟。请查看它的日志。',
-  'data-in-project':
-    '一个成员重启时，工作目录中有本次运行写入的 {1}；所有主机和以后的运行都共用这个目录',
+  'data-in-project': '一个成员可能加载了 {1}：某次运行把它写入了所有主机和所有运行共用的工作目录',
   'use-data-directory': '请让服务把数据保存在 `${{ data }}` 中，并删除该文件。',
   'add-volume': '如果某个文件保存着服务的数据，请把它所在的目录加入 `volumes`。',
   'one-user-in-image':
