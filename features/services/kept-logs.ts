@@ -3,6 +3,7 @@
 import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { OmittedFile, RealCommand } from '../../core/result/result.ts';
+import { withoutTraps } from '../../core/workers/traps.ts';
 import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
 import { KEPT_PATH } from './folder/layout.ts';
 import type { OutputSource } from './output.ts';
@@ -27,10 +28,8 @@ export class KeptLogs {
     const mask = this.maskAfter(commands);
     const text = lines.map((line) => `${maskSecrets(mask.inData(line))}\n`).join('');
     try {
-      writeFileSync(
-        this.descriptors.getOrInsertComputed(path, () => this.open(path)),
-        text,
-      );
+      // Output can arrive while a simulated process is waiting for a promise, and so counts as running.
+      withoutTraps(() => writeFileSync(this.descriptorOf(path), text));
     } catch (error) {
       this.failures.push({ path, why: (error as Error).message, isError: true });
     }
@@ -48,9 +47,11 @@ export class KeptLogs {
     return this.latest.mask;
   }
 
-  private open(path: string): number {
-    const file = join(this.directory, path);
-    mkdirSync(dirname(file), { recursive: true });
-    return openSync(file, 'a');
+  private descriptorOf(path: string): number {
+    return this.descriptors.getOrInsertComputed(path, () => {
+      const file = join(this.directory, path);
+      mkdirSync(dirname(file), { recursive: true });
+      return openSync(file, 'a');
+    });
   }
 }

@@ -13,15 +13,15 @@ export class PageFile implements PageStore {
   /** Most runs never need the file. */
   private descriptor: number | undefined;
   private size = 0;
-  private hasFailed = false;
+  private takesPages = true;
 
   /** On a full disk, the pages stay in memory. */
   store(page: Uint8Array): ByteSource | undefined {
-    if (this.hasFailed) return undefined;
+    if (!this.takesPages) return undefined;
     try {
       withoutTraps(() => this.append(page));
     } catch {
-      this.hasFailed = true;
+      this.takesPages = false;
       return undefined;
     }
 
@@ -39,6 +39,8 @@ export class PageFile implements PageStore {
   }
 
   close(): void {
+    // Output may still arrive, and the descriptor's number may soon stand for another file.
+    this.takesPages = false;
     if (this.descriptor !== undefined) closeSync(this.descriptor);
   }
 

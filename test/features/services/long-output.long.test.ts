@@ -62,3 +62,16 @@ test('a run that is killed leaves its masked log so far', async () => {
   const lines = readFileSync(join(root, 'logs/s/s1/Member.log'), 'utf8').trimEnd().split('\n');
   expect([lines[0], lines.length, lines.at(-1)]).toEqual(['password=…', 12_002, 'is up']);
 });
+
+test('a log is kept while simulated commands are running', async () => {
+  const programs = {
+    Member: { command: 'while :; do echo tick; sleep 0.005; done' },
+    Client: { command: 'echo' },
+  };
+  const timeline = [{ repeat: 10, steps: [{ host: 's1', run: 'Client hi', expect: 'hi' }] }];
+  const cluster = { ...UNISOLATED, programs, hosts: ONE };
+  const { root } = tempProject({ 's.yaml': JSON.stringify({ cluster, timeline }) });
+  const flags = ['--allow-commands', '--no-strict', '--keep-logs', 'logs'];
+
+  expect(await start(['run', 's.yaml', ...flags], {}, root).ended).toMatchObject({ code: 0 });
+});
