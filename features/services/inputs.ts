@@ -22,6 +22,7 @@ import {
 
 /** A directory with more files is rather a whole project than a configuration. */
 const MAX_FILES_PER_VOLUME = 100;
+const MAX_SEARCHED_FILES = 5_000;
 /** A program may read such a file by itself, from a volume or with `source`. */
 const VARIABLE_FILE_NAME = /^\.env(\.|$)|\.env$/;
 
@@ -95,20 +96,22 @@ export function protectInputs({ files, images }: RunInputs): void {
   for (const path of [...named, ...partsOfImages]) registerInputFile(path);
 }
 
-/** Of a large volume, only the file that usually has its secrets. */
+/** Of a large volume, only the files of variables. */
 function filesOfVolume(directory: string): string[] {
-  const files = filesBelow(directory)
-    .take(MAX_FILES_PER_VOLUME + 1)
-    .toArray();
-  return files.length <= MAX_FILES_PER_VOLUME ? files.sort() : [join(directory, '.env')];
+  const files = filesBelow(directory).take(MAX_SEARCHED_FILES).toArray().sort();
+  if (files.length <= MAX_FILES_PER_VOLUME) return files;
+  return files.filter((path) => VARIABLE_FILE_NAME.test(basename(path)));
 }
 
-/** Lazy, since a volume can be a whole project with its packages. */
-function* filesBelow(directory: string): Generator<string> {
-  for (const entry of listDirectory(directory)) {
-    const path = join(directory, entry.name);
-    if (entry.isDirectory()) yield* filesBelow(path);
-    else if (entry.isFile()) yield path;
+/** Lazy and breadth first, since a volume can be a whole project with its packages. */
+function* filesBelow(root: string): Generator<string> {
+  const directories = [root];
+  for (const directory of directories) {
+    for (const entry of listDirectory(directory)) {
+      const path = join(directory, entry.name);
+      if (entry.isDirectory()) directories.push(path);
+      else if (entry.isFile()) yield path;
+    }
   }
 }
 

@@ -3,7 +3,7 @@
  * verdict: otherwise a check that no password is ever logged would always hold.
  */
 
-import { generatedKeysIn, mayBeSecret } from '../../core/base/util/secret-names.ts';
+import { mayBeSecret } from '../../core/base/util/secret-names.ts';
 import { startSettings } from '../../core/plugin/declarations/programs.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { allSteps } from '../../core/scenario/model.ts';
@@ -42,11 +42,10 @@ export function outsideSecrets(
     secret: (env && process.env[env]) ?? inputs.files.find(({ path }) => path === file)?.text,
   }));
 
-  // A program may print only a part of a value, such as the password in a URL, or a key in its path.
+  // A name or a format can mark a short value as secret too, or a part of one, such as the password in a URL.
   const variables = privateVariables(cluster, inputs);
   const named = variables.map((ofFile) => secretsOfVariables(Object.entries(ofFile)));
-  const values = privateValues(cluster, inputs).filter(selects);
-  const byOrigin = SecretMask.ofPrivate([...values, ...values.flatMap(generatedKeysIn)]);
+  const byOrigin = SecretMask.ofPrivate(privateValues(scenario, inputs).filter(selects));
 
   const inherited = secretsOfVariables(Object.entries(process.env));
   const given = suspectVariables(scenario);

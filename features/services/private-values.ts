@@ -3,22 +3,33 @@
  * So `SHOP_DB=Winter2026a` is masked, although nothing marks it as a password.
  */
 
-import { compact } from '../../core/base/util/lists.ts';
+import { compact, unique } from '../../core/base/util/lists.ts';
 import { MIN_SECRET_LENGTH, mayBeSecret } from '../../core/base/util/secret-names.ts';
 import { allContainerLayers } from '../../core/plugin/declarations/programs.ts';
 import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
 import { imagePrograms } from '../../core/scenario/real-members.ts';
+import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { readEnvFiles, type Variables, variablesInFiles } from './image/variable-files.ts';
 import type { InputFile, RunInputs } from './inputs.ts';
 
 /** A number with or without a unit, a version or an IP address. A longer number is rather a code. */
 const NUMBER = /^(\d{1,7}([a-z]{1,3}\b)?|v?\d{1,5}(\.\d{1,5}){1,3})$/i;
-const COMMON_VALUE =
-  /^(production|development|staging|testing|localhost|warning|verbose|enabled|disabled)$/i;
-const PLAIN_PATH = /^\.{0,2}(\/[a-z._-]+)+\/?$/;
+/** The usual names of stages, log levels, modes and roles, and time zones. */
+const COMMON_VALUE = new RegExp(
+  `^(${[
+    'production|development|staging|testing|localhost|default|enabled|disabled',
+    'verbose|notice|warning|critical|always|everysec|require|prefer|disable',
+    'primary|secondary|master|replica|standby|leader|follower|worker|server|client|standalone',
+    '(Africa|America|Asia|Australia|Etc|Europe|Pacific)/[a-z_]+',
+  ].join('|')})$`,
+  'i',
+);
+/** A part of a longer value that mixes letters and digits, such as a field of a JSON secret, or a key in a URL. */
+const CODE = /(?=[\w+-]*\d)(?=[\w+-]*[a-z])[\w+-]{6,}/gi;
+const SYSTEM_PATH = /^\/(bin|data|etc|home|mnt|opt|run|srv|tmp|usr|var)(\/[a-z._-]+)*\/?$/;
 /** Captures the host of `db`, `db:5432` or `http://db:5432/`. */
-const ADDRESS = /^(?:\w+:\/\/)?([\w.-]+)(?::\d+)?\/?$/;
+const ADDRESS = /^(?:\w+:\/\/)?([\w.-]+)(?::\d{1,5})?\/?$/;
 
 /** The variables of each of the run's files of variables. */
 export function privateVariables(cluster: ClusterModel, { files }: RunInputs): Variables[] {
@@ -29,23 +40,29 @@ export function privateVariables(cluster: ClusterModel, { files }: RunInputs): V
   ];
 }
 
-/** The values to mask: all that are not plainly harmless, and each line of a longer one. */
-export function privateValues(cluster: ClusterModel, inputs: RunInputs): string[] {
+/** The values to mask: all that are not plainly harmless. A program may also print only a line or a part of one. */
+export function privateValues(scenario: ScenarioModel, inputs: RunInputs): string[] {
+  const { cluster } = scenario;
   const secretFiles = inputs.files.filter(({ path }) =>
     cluster.secrets?.some(({ file }) => file === path),
   );
-  const names = publicNames(cluster);
   const variables = privateVariables(cluster, inputs).flatMap(Object.entries<string>);
+  if (secretFiles.length + variables.length === 0) return [];
+
+  const names = publicNames(cluster);
+  const ownWords = new Set(JSON.stringify(scenario).match(/[a-z]+/gi));
+  const isPublic = (value: string) =>
+    isHarmless(value, names) || (!isDistinctive(value) && ownWords.has(value));
 
   const values = [
     ...secretFiles.map(({ text = '' }) => text),
     ...variables.flatMap(([name, value]) =>
-      isHarmless(value, names) && !mayBeSecret(name, '') ? [] : value,
+      SYSTEM_PATH.test(value) || (isPublic(value) && !mayBeSecret(name, '')) ? [] : value,
     ),
   ];
-  return values
-    .flatMap((value) => value.split(/\r?\n/).map((line) => line.trim()))
-    .filter((line) => line.length >= MIN_SECRET_LENGTH && !PLAIN_PATH.test(line));
+  const lines = values.flatMap((value) => value.split(/\r?\n/).map((line) => line.trim()));
+  const parts = lines.flatMap((line) => line.match(CODE) ?? []).filter((part) => !isPublic(part));
+  return unique([...lines, ...parts]).filter(({ length }) => length >= MIN_SECRET_LENGTH);
 }
 
 /** By the path of each file of variables. Of a `dotenv` file, a run uses only the variables that it refers to. */
@@ -85,7 +102,7 @@ function publicNames(cluster: ClusterModel): string[] {
 
 function isHarmless(value: string, names: readonly string[]): boolean {
   const isPlain = (text: string) =>
-    NUMBER.test(text) || COMMON_VALUE.test(text) || names.some((name) => name.includes(text));
+    NUMBER.test(text) || COMMON_VALUE.test(text) || names.includes(text);
   const isPlainAddress = (text: string) => isPlain(ADDRESS.exec(text)?.[1] ?? text);
-  return isPlain(value) || value.split(',').every(isPlainAddress);
+  return names.some((name) => name.includes(value)) || value.split(',').every(isPlainAddress);
 }

@@ -1,6 +1,6 @@
 /** Words the faults, commands and changes of state of a run, with the times of day that the servers' logs use. */
 
-import { groupBy } from '../../../core/base/util/lists.ts';
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
 import type { Band, RunChart } from '../../../core/result/chart.ts';
 import type { LostValue } from '../../../core/result/history-result.ts';
@@ -69,7 +69,8 @@ export function faultAndActionLines(
 
 /** `Wipe = rm -r ${{ data }}`, for a program that has a `command`. */
 export function describeAlias({ name, command, args = [] }: ProgramPlan): string {
-  return `${name} = ${[command!.line.trim(), ...args].join(' ')}`;
+  const words = [...(command!.image?.entrypoint ?? []), command!.line.trim(), ...args];
+  return `${name} = ${compact(words).join(' ')}`;
 }
 
 /** Only a client's first few distinct commands are recorded. For the others, its declaration is shown. */

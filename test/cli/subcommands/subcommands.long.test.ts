@@ -78,7 +78,9 @@ function formatJson(value: unknown, indent = ''): string {
 
 /** Any change of the simulation changes a hash. `npm run compare:release` compares them. */
 function withoutHashes(text: string): string {
-  return text.replace(/\b(?=\d*[a-f])[\da-f]{12,}\b|(?<=trace )\d{12}\b/g, '<hash>');
+  return text
+    .replace(/(?<=<port>\/)[\w-]{22}/g, '<token>')
+    .replace(/\b(?=\d*[a-f])[\da-f]{12,}\b|(?<=trace )\d{12}\b/g, '<hash>');
 }
 
 /** `init` names the clone that runs, and its packed file. */

@@ -20,6 +20,7 @@ const value = fc.oneof(
   fc.stringMatching(/^[b-z]{8,10}$/),
   fc.stringMatching(/^[1-9][0-9]{8,11}$/),
   fc.stringMatching(/^[0-9a-f]{32}$/),
+  fc.stringMatching(/^(app:[1-9][0-9]{7}|\/hooks\/[a-z]{10})$/),
   fc.stringMatching(/^[A-Za-z0-9]{5}[/+][A-Za-z0-9]{8}==$/),
   fc.stringMatching(/^[a-z]{4}[!@%^&*(){}<>?;:,|~][A-Z]{3}[!@%^&*<>?;|~][0-9]{3}$/),
   fc.stringMatching(/^[a-z]{5} [a-z]{4} [a-z]{6}$/),
@@ -69,7 +70,7 @@ const projects = await fc.sample(
   { numRuns: Number(process.env.PROJECTS ?? 1) },
 );
 
-const PRINTS_ALL = `{ export -p; echo "$$@"; cat /run/secrets/* /conf/.env; } | while read -r line; do
+const PRINTS_ALL = `{ export -p; echo "$$@"; cat /run/secrets/* /conf/deep/prod.env; } | while read -r line; do
   echo "$$line"; echo "WARN got $$line" >&2; echo "$$line" >> /data/seen; done; echo finished; sleep 600`;
 
 function filesOf(secrets): Record<string, string> {
@@ -93,7 +94,8 @@ function filesOf(secrets): Record<string, string> {
     'compose.yaml': stringify({ services: { app }, secrets: Object.fromEntries(declared) }),
     '.env': lists.dotenv.join(''),
     'app.vars': lists.envFile.join(''),
-    'conf/.env': lists.mounted.join(''),
+    'conf/deep/prod.env': lists.mounted.join(''),
+    ...Object.fromEntries(Array.from({ length: 120 }, (_, at) => [`conf/${at}.txt`, ''])),
     ...Object.fromEntries([...secretFiles].map(([name, text]) => [`${name}.txt`, text])),
   };
 }
@@ -143,20 +145,20 @@ test.each(projects.map((secrets, at) => ({ at, secrets })))(
 test("a run's directory has the names that it used, and reruns with the user's own values", async () => {
   const scenario = `
 cluster:
-  programs: { Show: { image: app.tar, dotenv: .env, env-file: [app.vars], entrypoint: "sh -c 'echo \${{ dotenv.PORT }} $URL $NAME'" } }
+  programs: { Show: { image: app.tar, dotenv: .env, env-file: [app.vars], entrypoint: "sh -c 'echo \${{ dotenv.PORT }} $URL $NAME $FSYNC $TABLE'" } }
   hosts: { database: {} }
-timeline: [{ host: database, run: Show, expect: { contains: 5432 database/ } }]`;
+timeline: [{ host: database, run: Show, expect: { contains: 5432 database/ }, note: reads the orders }]`;
   const { root, read } = imageProject({
     's.yaml': scenario,
     '.env': 'PORT=5432\nHOST=database\nOTHER=1',
-    'app.vars': 'URL=${HOST}/\nNAME=sunshine',
+    'app.vars': 'URL=${HOST}/\nNAME=sunshine\nFSYNC=always\nTABLE=orders',
   });
   buildImage('redis', join(root, 'app.tar'));
   await start(['run', 's.yaml', '--allow-commands', '--keep-logs', 'logs'], {}, root).ended;
 
   expect(read('logs/s/scenario.files/.env.txt')).toBe('PORT=\nHOST=\n');
-  expect(read('logs/s/scenario.files/app.vars.txt')).toBe('URL=\nNAME=\n');
-  expect(read('logs/s/database/Show.log')).toBe('5432 database/ …\n');
+  expect(read('logs/s/scenario.files/app.vars.txt')).toBe('URL=\nNAME=\nFSYNC=\nTABLE=\n');
+  expect(read('logs/s/database/Show.log')).toBe('5432 database/ … always orders\n');
 
   const env = { ...process.env, QUORATE: resolve('bin/quorate.js') };
   const rerunIn = (cwd: string) =>
@@ -166,6 +168,20 @@ timeline: [{ host: database, run: Show, expect: { contains: 5432 database/ } }]`
     status: 2,
     stderr: expect.stringContaining('needs ./.env'),
   });
+});
+
+test('a field of a secret file is masked by itself', async () => {
+  const scenario = `
+cluster:
+  secrets: [{ file: login.json }]
+  programs: { Show: { command: cut -c14-24 login.json } }
+  hosts: { c: {} }
+timeline: [{ host: c, run: Show, expect: nothing }]`;
+  const { root } = imageProject({ 's.yaml': scenario, 'login.json': '{"material":"Js0nInner77"}' });
+  const { stdout } = await start(['run', 's.yaml', '--allow-commands'], {}, root).ended;
+
+  expect(stdout).toContain('last saw  …');
+  expect(stdout).not.toContain('Js0n');
 });
 
 test('`-u` writes no private value into a transcript', async () => {
