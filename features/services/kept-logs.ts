@@ -2,6 +2,7 @@
 
 import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { unwritableError } from '../../core/base/output/write-file.ts';
 import type { OmittedFile, RealCommand } from '../../core/result/result.ts';
 import { withoutTraps } from '../../core/workers/traps.ts';
 import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
@@ -31,7 +32,8 @@ export class KeptLogs {
       // Output can arrive while a simulated process is waiting for a promise, and so counts as running.
       withoutTraps(() => writeFileSync(this.descriptorOf(path), text));
     } catch (error) {
-      this.failures.push({ path, why: (error as Error).message, isError: true });
+      const { message } = unwritableError(join(this.directory, path), error);
+      this.failures.push({ path, why: message, isError: true });
     }
   }
 

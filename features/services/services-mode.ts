@@ -8,6 +8,7 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
+import { withoutTraps } from '../../core/workers/traps.ts';
 import { observeIdleDiskFaults } from './disk/idle-faults.ts';
 import { findOutsideFiles, type OutsideFile } from './disk/outside-files.ts';
 import { SharedFiles } from './disk/shared-files.ts';
@@ -85,6 +86,16 @@ export function servicesMode(
           searchOutsideDisk(host, MAX_FILES_AT_POWER_CUT);
         };
 
+      const observeFilesOutsideDisk = () => {
+        for (const files of spared) observeLayerFiles(files, timelineRun);
+        for (const host of outsideFiles.keys()) searchOutsideDisk(host, Infinity);
+        observeSparedData(
+          { launches: processes.commands.allFirstLaunches, outsideFiles, sinceEpochMs },
+          timelineRun,
+        );
+        sharedFiles.observe();
+      };
+
       return {
         ...starts,
         ...earlyEndHooks(histories, optionalSteps),
@@ -105,13 +116,8 @@ export function servicesMode(
         },
         async afterFinalChecks() {
           stalls.endTimeline();
-          for (const files of spared) observeLayerFiles(files, timelineRun);
-          for (const host of outsideFiles.keys()) searchOutsideDisk(host, Infinity);
-          observeSparedData(
-            { launches: processes.commands.allFirstLaunches, outsideFiles, sinceEpochMs },
-            timelineRun,
-          );
-          sharedFiles.observe();
+          // The timeline can run while a simulated process waits for a promise, and so still counts as running.
+          withoutTraps(observeFilesOutsideDisk);
           if (processes.disks) observeIdleDiskFaults(processes.disks, timelineRun);
           await starts.afterFinalChecks?.();
           if (members.lastStartUs > setupEndUs)

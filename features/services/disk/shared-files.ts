@@ -9,6 +9,7 @@ import { unique } from '../../../core/base/util/lists.ts';
 import { displayPath, isInside } from '../../../core/base/util/paths.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
+import { withoutTraps } from '../../../core/workers/traps.ts';
 import { CACHE_DIRECTORY_MODE } from '../../../core/workers/user-cache.ts';
 import { cacheDirectory } from '../../real/machine/cache.ts';
 import { statusOf } from '../image/root-paths.ts';
@@ -36,7 +37,8 @@ export class SharedFiles {
       if (!members.has(record)) return;
 
       this.hasRestart = true;
-      this.search(MAX_FILES_AT_START);
+      // A simulated process that is waiting for a promise still counts as running.
+      withoutTraps(() => this.search(MAX_FILES_AT_START));
     });
   }
 
