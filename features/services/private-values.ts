@@ -43,9 +43,7 @@ export function privateVariables(cluster: ClusterModel, { files }: RunInputs): V
 /** The values to mask: all that are not plainly harmless. A program may also print only a line or a part of one. */
 export function privateValues(scenario: ScenarioModel, inputs: RunInputs): string[] {
   const { cluster } = scenario;
-  const secretFiles = inputs.files.filter(({ path }) =>
-    cluster.secrets?.some(({ file }) => file === path),
-  );
+  const secretFiles = secretFilesOf(cluster, inputs.files);
   const variables = privateVariables(cluster, inputs).flatMap(Object.entries<string>);
   if (secretFiles.length + variables.length === 0) return [];
 
@@ -65,7 +63,10 @@ export function privateValues(scenario: ScenarioModel, inputs: RunInputs): strin
   return unique([...lines, ...parts]).filter(({ length }) => length >= MIN_SECRET_LENGTH);
 }
 
-/** By the path of each file of variables. Of a `dotenv` file, a run uses only the variables that it refers to. */
+/**
+ * By the path of each file that a rerun must get from the user. Of a `dotenv` file, a run uses only the variables that
+ * it refers to. Beside real variables, a secret file must be real too, since both may hold the same password.
+ */
 export function usedVariableNames(
   scenario: ScenarioModel,
   files: readonly InputFile[],
@@ -83,7 +84,15 @@ export function usedVariableNames(
     return isDotenv ? names.filter((name) => referred.has(name)) : names;
   };
   const variableFiles = files.filter(({ hasVariables }) => hasVariables);
-  return new Map(variableFiles.map(({ path, text }) => [path, text ? namesIn(path) : []]));
+  const secretFiles = variableFiles.length > 0 ? secretFilesOf(scenario.cluster, files) : [];
+  return new Map([
+    ...secretFiles.map(({ path }): [string, string[]] => [path, []]),
+    ...variableFiles.map(({ path, text }): [string, string[]] => [path, text ? namesIn(path) : []]),
+  ]);
+}
+
+function secretFilesOf({ secrets = [] }: ClusterModel, files: readonly InputFile[]): InputFile[] {
+  return files.filter(({ path }) => secrets.some(({ file }) => file === path));
 }
 
 /** The names that the cluster file shows anyway, and that a Compose file may have built from variables. */

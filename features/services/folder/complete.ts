@@ -110,11 +110,12 @@ function copyOfProject(
   mask: SecretMask,
 ): ProjectCopy {
   const workingDirectories = commandPrograms(scenario.cluster).map(({ command }) => command.cwd);
+  const variableNames = usedVariableNames(scenario, files);
 
   return planProjectCopy({
     loaded: redactForPage(loaded, mask).files,
-    named: files.filter(({ hasVariables }) => !hasVariables),
-    variableNames: usedVariableNames(scenario, files),
+    named: files.filter(({ path }) => !variableNames.has(path)),
+    variableNames,
     workingDirectories: [...workingDirectories, ...directories],
     images,
     startEpochMs: report.realProcesses?.clock?.startEpochMs ?? Infinity,

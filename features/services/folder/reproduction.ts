@@ -43,7 +43,7 @@ export function rerunBlocks(
     {
       quote: [
         ...files.map(({ path }) => path),
-        ...forms.map(({ path }) => `${path}: only the names of its variables`),
+        ...forms.map(({ path }) => `${path}: without its values`),
       ],
     },
     {

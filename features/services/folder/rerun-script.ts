@@ -51,7 +51,7 @@ cd "$work"
 
 restore() { mkdir -p "$(dirname "$3")"; cp "$copies/$2" "$3"; chmod "$1" "$3"; }
 borrow() {
-  [ -f "../$1" ] || { echo "This test needs $1, with values for the variables in $copies/$2." >&2; exit 2; }
+  [ -f "../$1" ] || { echo "This test needs $1. Start it in the directory that has that file, or fill in $copies/$2." >&2; exit 2; }
   mkdir -p "$(dirname "$1")"; cp "../$1" "$1"
 }
 ${restoring.join('\n')}

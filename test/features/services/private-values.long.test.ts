@@ -145,11 +145,13 @@ test.each(projects.map((secrets, at) => ({ at, secrets })))(
 test("a run's directory has the names that it used, and reruns with the user's own values", async () => {
   const scenario = `
 cluster:
-  programs: { Show: { image: app.tar, dotenv: .env, env-file: [app.vars], entrypoint: "sh -c 'echo \${{ dotenv.PORT }} $URL $NAME $FSYNC $TABLE'" } }
+  secrets: [{ file: login.txt }]
+  programs: { Show: { image: app.tar, volumes: [./login.txt:/login:ro], dotenv: .env, env-file: [app.vars], entrypoint: "sh -c '[ $(cat /login) = $NAME ] && echo \${{ dotenv.PORT }} $URL $NAME $FSYNC $TABLE'" } }
   hosts: { database: {} }
 timeline: [{ host: database, run: Show, expect: { contains: 5432 database/ }, note: reads the orders }]`;
   const { root, read } = imageProject({
     's.yaml': scenario,
+    'login.txt': 'sunshine',
     '.env': 'PORT=5432\nHOST=database\nOTHER=1',
     'app.vars': 'URL=${HOST}/\nNAME=sunshine\nFSYNC=always\nTABLE=orders',
   });
@@ -166,7 +168,7 @@ timeline: [{ host: database, run: Show, expect: { contains: 5432 database/ }, no
   expect(rerunIn(root)).toMatchObject({ status: 0 });
   expect(rerunIn(join(root, 'bin'))).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('needs ./.env'),
+    stderr: expect.stringContaining('needs ./login.txt'),
   });
 });
 
