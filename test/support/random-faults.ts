@@ -215,9 +215,11 @@ class Maker {
   private start(): Step[] {
     const host: Selector = { kind: 'list', items: this.servers.map(hostOf) };
     const start: Step = { ...this.run('', START, 'any'), host, atOnce: true };
+    // ZooKeeper does not sync its first snapshot, and cannot start again without it.
+    const sync: Step = { ...this.run('', 'sync', 'any'), host, atOnce: true };
     const { mutant } = this.options;
-    if (mutant === undefined) return [start];
-    return [start, mutantStep(this.scenario, mutant)];
+    if (mutant === undefined) return [start, sync];
+    return [start, mutantStep(this.scenario, mutant), sync];
   }
 
   /** A background writer. It dies when its host loses power. */

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
-import { MIN_SECRET_LENGTH } from '../../../core/base/util/secret-names.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { Rewrite } from '../../../core/result/result.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
@@ -13,6 +12,7 @@ import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { outsideSecrets } from '../../../features/services/output-secrets.ts';
+import { isDistinctive } from '../../../report/redaction/find-secrets.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 
@@ -38,8 +38,8 @@ export class TranscriptUpdates {
     const outputMask = new SecretMask(outside, realProcesses && rewrites);
 
     // Output that only looks like a secret, as `fencing_token=…` does, must not prevent an update.
-    const secrets = [...outside.spellings.keys()].filter(
-      (secret) => secret.length >= MIN_SECRET_LENGTH && !this.mask.secrets.has(secret),
+    const secrets = [...outside.spellings].flatMap(([spelling, secret]) =>
+      isDistinctive(secret) && !this.mask.secrets.has(secret) ? spelling : [],
     );
     const declined = rewrites.filter((rewrite) => this.addsSecret(rewrite, secrets));
     const accepted = rewrites.filter((rewrite) => !declined.includes(rewrite));
