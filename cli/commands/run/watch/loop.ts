@@ -53,7 +53,7 @@ class Watch {
   /** Infinite while a round runs. */
   private roundEndEpochMs = Infinity;
   private roundNumber = 0;
-  /** The files whose changes the current round has taken for its own. */
+  /** The files whose changes were taken for a run's own, until the screen has said so. */
   private readonly ignoredFiles = new Set<string>();
   /** By path: the last round during which a file has changed that a real program may write. */
   private readonly roundOfWrite = new Map<string, number>();
@@ -95,7 +95,6 @@ class Watch {
       this.args = this.requestedArgs ?? this.args;
       this.requestedArgs = undefined;
       this.roundNumber++;
-      this.ignoredFiles.clear();
       this.roundEndEpochMs = Infinity;
       await this.rounds.run(this.args, this.state);
       this.roundEndEpochMs = Date.now();
@@ -110,8 +109,7 @@ class Watch {
 
   /** Resolves when a file change or a key press requests a rerun, or when the user quits. */
   private idle(): Promise<void> {
-    for (const file of this.ignoredFiles)
-      this.printStatus(`${file} keeps changing during runs; if you have edited it, press r`);
+    this.printIgnoredFiles();
     this.printStatus(`watching ${pluralize(this.files.count, 'file')}   ${KEYS}`);
     return new Promise((resolve) => {
       this.wake = resolve;
@@ -141,6 +139,7 @@ class Watch {
       this.isWrittenByRuns(file) ? 'own' : 'edited',
     );
     for (const file of own) this.ignoredFiles.add(relative('', file));
+    if (Number.isFinite(this.roundEndEpochMs)) this.printIgnoredFiles();
     if (files.length === 0) return;
 
     const names = files.map((file) => relative('', file)).sort();
@@ -194,6 +193,12 @@ class Watch {
       case CTRL_C:
         return this.stop(SIGNAL_EXIT.SIGINT);
     }
+  }
+
+  private printIgnoredFiles(): void {
+    for (const file of this.ignoredFiles)
+      this.printStatus(`${file} keeps changing during runs; if you have edited it, press r`);
+    this.ignoredFiles.clear();
   }
 
   private printStatus(text: string): void {

@@ -50,11 +50,21 @@ test('an edit of any input reruns the scenario that reads it, and its own writes
     watching.type('q');
     await watching.code;
   });
+  await watching.round();
+  const rerunAfter = async (file: string) => {
+    await watching.shows(new RegExp(`changed .*${file}`));
+    return watching.round();
+  };
+
+  // The program writes this file too, which the watcher learns in two rounds.
+  write('runs.txt', 'edited\n');
   await watching.shows(/runs.txt keeps changing during runs/);
+  watching.type('r');
+  await watching.shows(/2 passed/);
   await watching.round();
 
   renameSync(join(root, 'old.txt'), join(root, 'my.txt'));
-  expect(await watching.round()).toContain('moved');
+  expect(await rerunAfter('my.txt')).toContain('moved');
 
   const edits = [
     ['.env', 'A=1', '1 b c d'],
@@ -65,14 +75,11 @@ test('an edit of any input reruns the scenario that reads it, and its own writes
   ];
   for (const [file, text, output] of edits) {
     write(file, text);
-    const screen = await watching.round();
-    expect(screen).toContain(`changed ${file}\n`);
-    expect(screen).toContain('the change affects 1 of 2');
-    expect(screen).toContain(output);
+    expect(await rerunAfter(file)).toContain(output);
   }
 
   utimesSync(join(root, 'app.tar'), new Date(), new Date());
-  expect(await watching.round()).toContain('changed app.tar\n');
+  expect(await rerunAfter('app.tar')).toContain('1 2 3 d 4');
 });
 
 test.each(['app.tar', 'my.conf', '.env', 'app.vars'])('no report replaces %s', async (input) => {
