@@ -5,6 +5,9 @@ import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
 import type { RealTimeClock } from '../serve/real-time.ts';
 import { StallMeter } from './stalls/meter.ts';
 
+/** The inputs of one window are traced together. Spreading those of a flood over many windows keeps memory flat. */
+const FLOOD_SPACING_US = 50;
+
 export class ProcessPacer implements Pacer {
   readonly meter: StallMeter;
   private readonly tasks: { readonly work: () => Promise<void>; readonly allowanceUs: number }[] =
@@ -14,6 +17,8 @@ export class ProcessPacer implements Pacer {
    * for.
    */
   private readonly waiters: { readonly onHandled: () => void; inputUs?: number }[] = [];
+  /** The bodies of the inputs that are part of a flood. */
+  readonly floodInputs = new WeakSet<object>();
   private lastInputUs = 0;
   private executedUs = 0;
 
@@ -45,7 +50,8 @@ export class ProcessPacer implements Pacer {
     // An input has been handled once the next event is later than it. A waiter without a time is not due yet.
     while ((waiters[0]?.inputUs ?? next) < next) waiters.shift()!.onHandled();
     const inputs = this.clock.take(executed, next).map((message) => {
-      this.lastInputUs = Math.max(this.lastInputUs + 1, message.time);
+      const spacingUs = this.floodInputs.has(message.body as object) ? FLOOD_SPACING_US : 1;
+      this.lastInputUs = Math.max(this.lastInputUs + spacingUs, message.time);
       return { ...message, time: this.lastInputUs };
     });
     for (const waiter of waiters) waiter.inputUs ??= this.lastInputUs;

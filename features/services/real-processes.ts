@@ -254,9 +254,13 @@ export class RealProcesses {
     const event = this.output.admit(raw, source, this.clock.wall());
     const { index } = this.cluster.hosts.find((plan) => plan.name === host)!;
     const input = { ...event, pid };
-    if (input.kind === 'printed' && this.flows.get(raw.id)?.isFlooding)
+    const arrival = standInInput(index, name, input);
+    if (input.kind === 'printed' && this.flows.get(raw.id)?.isFlooding) {
       this.pageFile.storeLines(input);
-    this.clock.push(standInInput(index, name, input));
+      this.pace.floodInputs.add(arrival.body as object);
+    }
+    this.clock.push(arrival);
+
     if (raw.kind === 'printed' && raw.wantsReceipt)
       this.flowOf(raw.id).onReceiptRequest(this.clock.wall());
   }
