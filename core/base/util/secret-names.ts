@@ -24,8 +24,3 @@ export function isSecretName(name: string): boolean {
 export function mayBeSecret(key: string, value: string): boolean {
   return isSecretName(key) || SUSPECT_NAME.test(key) || SUSPECT_VALUE.test(value);
 }
-
-/** The long runs of letters and digits in a value, such as the key in the URL of a webhook. */
-export function generatedKeysIn(value: string): string[] {
-  return (value.match(/[a-z\d]{16,}/gi) ?? []).filter((run) => /[a-z]\d+[a-z]/i.test(run));
-}
