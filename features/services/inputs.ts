@@ -3,13 +3,13 @@
  * protection against overwriting, the masking of secrets and the run's directory all use it.
  */
 
-import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { registerInputFile } from '../../core/base/output/inputs.ts';
 import { compact, unique } from '../../core/base/util/lists.ts';
 import { allContainerLayers } from '../../core/plugin/declarations/programs.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms, imagePrograms } from '../../core/scenario/real-members.ts';
+import { entriesOf } from './image/root-paths.ts';
 import { variableFilesOf } from './image/variable-files.ts';
 import {
   filesNamedBy,
@@ -107,19 +107,10 @@ function filesOfVolume(directory: string): string[] {
 function* filesBelow(root: string): Generator<string> {
   const directories = [root];
   for (const directory of directories) {
-    for (const entry of listDirectory(directory)) {
+    for (const entry of entriesOf(directory)) {
       const path = join(directory, entry.name);
       if (entry.isDirectory()) directories.push(path);
       else if (entry.isFile()) yield path;
     }
-  }
-}
-
-/** A container often leaves its data unreadable for the user. */
-function listDirectory(path: string): Dirent[] {
-  try {
-    return readdirSync(path, { withFileTypes: true });
-  } catch {
-    return [];
   }
 }

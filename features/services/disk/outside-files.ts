@@ -10,8 +10,8 @@ import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
-import { entriesOf, isHarmlessFile } from '../image/layer-files.ts';
-import { statusOf } from '../image/root-paths.ts';
+import { isHarmlessFile } from '../image/layer-files.ts';
+import { entriesOf, statusOf } from '../image/root-paths.ts';
 import type { Launch, UsedPaths } from '../keeper/protocol.ts';
 
 const LOG_NAME = /\.(log|out|err)$/;

@@ -3,12 +3,11 @@
  * looks at the moment of the failure, since a service may replay such a file when it restarts, and then remove it.
  */
 
-import { type Dirent, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { WRITTEN_FILES } from '../keeper/containers.ts';
 import type { Container } from '../keeper/protocol.ts';
 import type { MemberLaunch } from '../started-commands.ts';
-import { statusOf } from './root-paths.ts';
+import { entriesOf, statusOf } from './root-paths.ts';
 
 /** Locks, pid files, and the caches of Python and the JVM. A service that loses them loses no data. */
 export function isHarmlessFile(path: string): boolean {
@@ -56,12 +55,4 @@ function changedFiles({ layer }: Container, sinceEpochMs: number): string[] {
       return isChanged && !entry.isSocket() && !entry.isFIFO() ? path : [];
     });
   return below('/').sort();
-}
-
-export function entriesOf(directory: string): Dirent[] {
-  try {
-    return readdirSync(directory, { withFileTypes: true });
-  } catch {
-    return [];
-  }
 }
