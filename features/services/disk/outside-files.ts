@@ -13,6 +13,7 @@ import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import { isHarmlessFile } from '../image/layer-files.ts';
 import { entriesOf, statusOf } from '../image/root-paths.ts';
 import type { Launch, UsedPaths } from '../keeper/protocol.ts';
+import type { MemberLaunch } from '../started-commands.ts';
 
 const LOG_NAME = /\.(log|out|err)$/;
 const ABSOLUTE_PATH = /(?<=^|[\s=:,'"<>])(?:\/[\w.@+-]+)+/g;
@@ -69,8 +70,8 @@ export function findOutsideFiles(
 }
 
 /**
- * The files with content that have changed in the members' working directories. All hosts share these directories, and
- * they outlive the run.
+ * The files that have changed in the members' working directories. All hosts share these directories, and they outlive
+ * the run.
  */
 export function findSharedFiles(
   launches: readonly Launch[],
@@ -83,7 +84,7 @@ export function findSharedFiles(
 
   return filesAt(directories, maxFiles, (name) => TOOL_DIRECTORY.test(name)).flatMap((path) => {
     const status = statusOf(path);
-    if (!status?.isFile() || status.size === 0 || status.ctimeMs < sinceEpochMs) return [];
+    if (!status?.isFile() || status.ctimeMs < sinceEpochMs) return [];
     if (isHarmlessFile(path) || ownOutputs.includes(status.ino)) return [];
     return { path, status, isHarmlessIfUnread: true };
   });
@@ -103,6 +104,23 @@ export function mayHoldData(file: OutsideFile, sinceEpochMs: number): boolean {
 
   const wasRead = current.atimeMs > Math.max(current.birthtimeMs, sinceEpochMs);
   return wasRead || !recordsReads(dirname(path));
+}
+
+/**
+ * All hosts share the working directory. An empty file there is not this host's data if only the commands of other hosts
+ * name it, as in `touch begun`.
+ */
+export function isMarkerOfOtherHost(
+  { path, status, isHarmlessIfUnread }: OutsideFile,
+  host: string,
+  launches: readonly MemberLaunch[],
+): boolean {
+  if (status.size > 0 || !isHarmlessIfUnread) return false;
+
+  const naming = launches.filter(({ launch: { command, args, cwd } }) =>
+    [...command.split(/[\s<>;'"]+/), ...args].some((word) => resolve(cwd, word) === path),
+  );
+  return naming.length > 0 && naming.every((launch) => launch.host !== host);
 }
 
 /** Leaves out inherited variables such as HOME, which say nothing about the program. */

@@ -16,14 +16,19 @@ import { statusOf } from '../image/root-paths.ts';
 import type { Launch } from '../keeper/protocol.ts';
 import type { MemberStates } from '../member-states.ts';
 import type { StartedCommands } from '../started-commands.ts';
-import { findSharedFiles, mayHoldData, type OutsideFile } from './outside-files.ts';
+import {
+  findSharedFiles,
+  isMarkerOfOtherHost,
+  mayHoldData,
+  type OutsideFile,
+} from './outside-files.ts';
 
 /** A longer search would stall the run. */
 const MAX_FILES_AT_START = 2_000;
 
 export class SharedFiles {
   private readonly sinceEpochMs = Date.now();
-  private hasRestart = false;
+  private readonly restartedHosts = new Set<string>();
   private readonly found = new Map<string, OutsideFile>();
 
   constructor(
@@ -36,7 +41,7 @@ export class SharedFiles {
     this.timelineRun.timeline.on(EVENT_KIND.started, (record) => {
       if (!members.has(record)) return;
 
-      this.hasRestart = true;
+      this.restartedHosts.add(this.timelineRun.view.hostOf(record.lane));
       // A simulated process that is waiting for a promise still counts as running.
       withoutTraps(() => this.search(MAX_FILES_AT_START));
     });
@@ -44,8 +49,8 @@ export class SharedFiles {
 
   /** Call at the end of the run. */
   observe(): void {
-    if (this.hasRestart) this.search(Infinity);
-    const used = [...this.found.values()].filter((file) => mayHoldData(file, this.sinceEpochMs));
+    if (this.restartedHosts.size > 0) this.search(Infinity);
+    const used = [...this.found.values()].filter((file) => this.mayBeLoaded(file));
     const directories = this.launches.flatMap(({ container, cwd }) => (container ? [] : cwd));
     const [file] = unique(directories).flatMap((directory) => {
       const inside = used.flatMap(({ path }) => (isInside(path, directory) ? path : []));
@@ -60,6 +65,12 @@ export class SharedFiles {
 
   private get launches(): Launch[] {
     return this.commands.firstLaunches.map(({ launch }) => launch);
+  }
+
+  private mayBeLoaded(file: OutsideFile): boolean {
+    const concerns = (host: string) =>
+      !isMarkerOfOtherHost(file, host, this.commands.allFirstLaunches);
+    return this.restartedHosts.values().some(concerns) && mayHoldData(file, this.sinceEpochMs);
   }
 
   private search(maxFiles: number): void {

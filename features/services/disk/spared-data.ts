@@ -1,12 +1,12 @@
 /** Observes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
-import { relative, resolve } from 'node:path';
+import { relative } from 'node:path';
 import type { Subject } from '../../../core/rules/judge.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { SparedFiles } from '../image/layer-files.ts';
 import type { MemberLaunch } from '../started-commands.ts';
-import { mayHoldData, type OutsideFile } from './outside-files.ts';
+import { isMarkerOfOtherHost, mayHoldData, type OutsideFile } from './outside-files.ts';
 
 interface RealWriters {
   /** The first launch of each member and client, with its time. */
@@ -79,23 +79,6 @@ function unsyncedPowerFailures({
   });
 
   return [...ofFaults, ...ofFencing];
-}
-
-/**
- * All hosts share the working directory. An empty file there is not this host's data if only the commands of other hosts
- * name it, as in `touch begun`.
- */
-function isMarkerOfOtherHost(
-  { path, status, isHarmlessIfUnread }: OutsideFile,
-  host: string,
-  launches: readonly MemberLaunch[],
-): boolean {
-  if (status.size > 0 || !isHarmlessIfUnread) return false;
-
-  const naming = launches.filter(({ launch: { command, args, cwd } }) =>
-    [...command.split(/[\s<>;'"]+/), ...args].some((word) => resolve(cwd, word) === path),
-  );
-  return naming.length > 0 && naming.every((launch) => launch.host !== host);
 }
 
 /** The path of a scratch directory differs in each run, so a file in it gets its relative name. */

@@ -25,6 +25,8 @@ async function notesOf(start: string, between: object[] = [], cwd = tempProject(
 test.each([
   ['check/data-outside-disk', 'cat dump || { echo a > dump; sleep 0.1; }'],
   ['check/data-outside-disk', 'mkdir -p .db; cat .db/dump; echo a > new$$; mv new$$ .db/dump'],
+  ['check/data-outside-disk', 'test -e initialized || touch initialized'],
+  ['no note', 'true > quiet.log'],
   ['no note', 'echo a >> trace.txt'],
   ['no note', 'cd ${{ data }}; cat dump || echo a > dump'],
 ])('%s for a member that runs `%s`', async (expected, start) => {
