@@ -5,6 +5,8 @@
 
 import type { ScenarioResult } from '../result/result.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
+import type { ServingClaim } from '../timeline/assertions/client-evidence.ts';
+import type { WatchEvidence } from '../timeline/watch/experiment.ts';
 import type { TraceReader } from '../trace/trace-reader.ts';
 import type { ProbeOutcome } from './clients/client-probe.ts';
 import type { Collected } from './collectors/collector.ts';
@@ -12,16 +14,22 @@ import type { SimulationOptions } from './options.ts';
 import { collect } from './phases/collect.ts';
 import { diagnose } from './phases/diagnose.ts';
 import { execute } from './phases/execute.ts';
+import { type FinalProbe, probeAtEnd } from './phases/final-probe.ts';
 import { playOvertime } from './phases/overtime.ts';
 import { prepare } from './phases/prepare.ts';
 import { summarize } from './phases/summarize.ts';
 import { judgeExecution, selectFailure } from './verdict/verdict.ts';
 
 export interface SimulationResult extends Collected {
-  readonly result: ScenarioResult;
+  readonly result: ScenarioResult & WatchEvidence;
   readonly reader: TraceReader;
-  /** What the clients of a replay have found. Undefined if it ended before they did. */
-  readonly clients: ProbeOutcome | undefined;
+  readonly clients: {
+    /** The moments at which a verdict has relied on `cluster: serving`. */
+    readonly claims: readonly ServingClaim[];
+    /** What the clients of a replay have found. Undefined if it ended before they did. */
+    readonly outcome: ProbeOutcome | undefined;
+    readonly finalProbe: FinalProbe | undefined;
+  };
 }
 
 /** @throws QuorateError if loading a plugin or running a host fails */
@@ -38,7 +46,11 @@ export async function simulate(
     const result = judgeExecution(summary, run.scenario.fails, failure, failed?.failedIn);
     const collected = await collect(run, execution, failure, result);
     const watched = await playOvertime(run, collected.result);
-    return { ...collected, result: watched, clients: run.clients?.outcome };
+
+    const { claims } = run.timelineRun.clientEvidence;
+    const finalProbe = await probeAtEnd(run, claims.at(-1));
+    const clients = { claims, finalProbe, outcome: run.clients?.outcome };
+    return { ...collected, result: watched, clients };
   } finally {
     await run.executor.stop();
   }

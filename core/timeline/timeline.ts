@@ -119,10 +119,11 @@ export class TimelineHost implements Timeline {
     return this.lanes.get(host)!;
   }
 
-  send(host: string, control: HostCommand): void {
+  /** @param isAction whether the command may change what the cluster does for a client */
+  send(host: string, control: HostCommand, isAction = !isProbe(control)): void {
     if (this.isSuspended) return;
     this.deliver(host, control);
-    if (control.verb === 'probe' || control.verb === 'unprobe') return;
+    if (!isAction) return;
     this.actionCount++;
     for (const listener of this.actionListeners) listener();
   }
@@ -224,4 +225,8 @@ export class TimelineHost implements Timeline {
       }),
     );
   }
+}
+
+function isProbe({ verb }: HostCommand): boolean {
+  return verb === 'probe' || verb === 'unprobe';
 }

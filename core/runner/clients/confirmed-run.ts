@@ -25,11 +25,12 @@ import { withAddedNotes } from '../../result/stored-notes.ts';
 import { Judge } from '../../rules/judge.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type {
+  ClientAnswer,
   ClientChange,
-  ClientEvidence,
   ClientOutcome,
   ServingClaim,
 } from '../../timeline/assertions/client-evidence.ts';
+import type { TimelineRun } from '../../timeline/timeline-run.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
 import { SILENT } from '../plugin-console.ts';
@@ -43,6 +44,7 @@ import {
   momentBudget,
   type Unconfirmed,
 } from './confirmation.ts';
+import { findAnswer, questionAt } from './known-answers.ts';
 
 /** Enough to get past a minority of seven servers. Each costs a replay. */
 const MAX_FIRST_SERVERS = 4;
@@ -62,35 +64,49 @@ export async function simulateConfirmed(
     return simulateWith(options.clientObservations, scenario, options);
 
   const startedAt = performance.now();
-  const confirmation: Confirmation = new Confirmation((until) =>
-    tryEachServerFirst((firstServer) =>
+  const answers: ClientAnswer[] = [];
+  let sharedAnswers: readonly ClientAnswer[] = [];
+  const confirmation: Confirmation = new Confirmation(async (until) => {
+    const question = questionAt(until, confirmation.changes);
+    const known = findAnswer(sharedAnswers, question);
+    if (known) return known.outcome;
+
+    const outcome = await tryEachServerFirst((firstServer) =>
       tryClients(scenario, options, confirmation.changes, { until, firstServer }),
-    ),
-  );
+    );
+    answers.push({ ...question, outcome });
+    return outcome;
+  });
 
   let reportedSteps = 0;
   // A client that contradicts the run adds a change, and the whole run is repeated with it.
   for (;;) {
-    let evidence!: ClientEvidence;
+    let timelineRun!: TimelineRun;
     const run = await simulate(scenario, {
       ...options,
       // Up to the latest change, this run is the same as the previous one.
       silentUntilUs: options.silentUntilUs ?? confirmation.changes.at(-1)?.atUs,
-      onTimelineCreated(timelineRun) {
-        evidence = timelineRun.clientEvidence;
-        evidence.schedule(confirmation.changes);
+      onTimelineCreated(created) {
+        timelineRun = created;
+        created.clientEvidence.schedule(confirmation.changes);
       },
       // A step that follows the first claim may still change, so it is reported at the end.
       onStep(step: StepResult) {
-        if (evidence.isNeeded || confirmation.changes.length > 0) return;
+        if (timelineRun.clientEvidence.isNeeded || confirmation.changes.length > 0) return;
         reportedSteps++;
         options.onStep(step);
       },
     });
-    if (!evidence.isNeeded) return run;
-
     const { result } = run;
-    const { claims } = evidence;
+    const { claims, finalProbe } = run.clients;
+    if (claims.length === 0) return run;
+
+    sharedAnswers = answersOfRun(options, timelineRun);
+    if (finalProbe) {
+      const { claim, outcome } = finalProbe;
+      sharedAnswers = [...sharedAnswers, { ...questionAt(claim, confirmation.changes), outcome }];
+    }
+
     const maxMoments = scenario.triesAllMoments ? claims.length : momentBudget(result.traceEvents);
     const isFinal = result.interrupted || (await confirmation.confirms(claims, maxMoments));
     const isInterrupted = options.interrupted();
@@ -102,13 +118,28 @@ export async function simulateConfirmed(
       ? conclude(result, { interrupted: true })
       : withAddedNotes(result, notes);
     const clientObservations = { changes: confirmation.changes, notes };
+    const watchRecord = result.watchRecord && { ...result.watchRecord, clientAnswers: answers };
 
     return {
       ...run,
       clientObservations,
-      result: { ...ended, wallTimeMs: performance.now() - startedAt },
+      result: {
+        ...ended,
+        ...(watchRecord && { watchRecord }),
+        wallTimeMs: performance.now() - startedAt,
+      },
     };
   }
+}
+
+/** In a replay of the watch: those answers of the original run that are valid for it. */
+function answersOfRun(
+  { replays = [] }: SimulationOptions,
+  { replayWatch }: TimelineRun,
+): ClientAnswer[] {
+  return replays
+    .flatMap((replay) => (replay.next === 'watch' && replay.clientAnswers) || [])
+    .filter(({ atUs }) => atUs <= replayWatch!.equalUntilUs);
 }
 
 async function simulateWith(
@@ -116,16 +147,15 @@ async function simulateWith(
   scenario: ScenarioModel,
   options: SimulationOptions,
 ): Promise<ConfirmedResult> {
-  let evidence!: ClientEvidence;
   const run = await simulate(scenario, {
     ...options,
-    onTimelineCreated(timelineRun) {
-      evidence = timelineRun.clientEvidence;
-      evidence.schedule(changes);
-    },
+    onTimelineCreated: ({ clientEvidence }) => clientEvidence.schedule(changes),
   });
-  const result = withAddedNotes(run.result, notes);
-  return { ...run, result, ...(evidence.isNeeded && { clientObservations: { changes, notes } }) };
+  return {
+    ...run,
+    result: withAddedNotes(run.result, notes),
+    ...(run.clients.claims.length > 0 && { clientObservations: { changes, notes } }),
+  };
 }
 
 /** A run with real hosts, external clients or a user at the keyboard cannot be replayed. */
@@ -133,14 +163,8 @@ async function simulateLive(
   scenario: ScenarioModel,
   options: SimulationOptions,
 ): Promise<SimulationResult> {
-  let evidence!: ClientEvidence;
-  const run = await simulate(scenario, {
-    ...options,
-    onTimelineCreated(timelineRun) {
-      evidence = timelineRun.clientEvidence;
-    },
-  });
-  const notes = notesWithoutClients(scenario, evidence.claims);
+  const run = await simulate(scenario, options);
+  const notes = notesWithoutClients(scenario, run.clients.claims);
   return { ...run, result: withAddedNotes(run.result, notes) };
 }
 
@@ -176,7 +200,9 @@ async function tryClients(
     onStep: () => {},
     onTimelineCreated: (timelineRun) => timelineRun.clientEvidence.schedule(changes),
   });
-  return clients ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` };
+  return (
+    clients.outcome ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` }
+  );
 }
 
 function notesOnUnconfirmed(

@@ -18,7 +18,7 @@ export type Replay = KeepWatching | KeepWaiting | AwaitJobs | RunClients | Pause
  * Keeps recording checks after they have passed, so that `judgeWatches` can tell whether they would have stayed true.
  * The recording is returned in the result's `experiment`.
  */
-export interface KeepWatching extends Pick<WatchRecord, 'steps'> {
+export interface KeepWatching extends Pick<WatchRecord, 'steps' | 'clientAnswers'> {
   readonly until: Experiment;
   readonly next: 'watch';
 }

@@ -48,7 +48,8 @@ export async function watchChecks(
   };
 
   const make = async (experiment: Experiment): Promise<MadeExperiment> => {
-    const replayed = await replay!({ until: experiment, next: 'watch', steps: record.steps });
+    const { steps, clientAnswers } = record;
+    const replayed = await replay!({ until: experiment, next: 'watch', steps, clientAnswers });
     const result = replayed.experiment ?? { ...UNFINISHED, error: replayed.failure?.message };
     return { experiment, result };
   };

@@ -105,6 +105,7 @@ export class Coordinator {
   private readonly inboxes: LaneMessage[][];
   private windowCount = 0;
   private executed = 0;
+  private isDone = () => false;
   private readonly details = new Map<number, string>();
   private readonly observed = (kind: string): boolean => this.timeline.observes(kind);
 
@@ -124,8 +125,12 @@ export class Coordinator {
     return this.untilEnd();
   }
 
-  /** Goes on after the timeline has resumed. The trace stays as it was at the first end. */
-  async resume(): Promise<RunOutcome['reason']> {
+  /**
+   * Goes on after the timeline has resumed. The trace stays as it was at the first end.
+   * @param isDone called between windows. Returning true interrupts the run
+   */
+  async resume(isDone = () => false): Promise<RunOutcome['reason']> {
+    this.isDone = isDone;
     this.applyTimelineResult();
     return (await this.untilEnd()).reason;
   }
@@ -184,7 +189,7 @@ export class Coordinator {
 
       const listening = this.options.yieldToEventLoop?.();
       if (listening) return listening;
-      if (this.options.interrupted(next)) return this.outcome(next, 'interrupted');
+      if (this.options.interrupted(next) || this.isDone()) return this.outcome(next, 'interrupted');
 
       const waiting = pace?.due(next);
       if (waiting) return waiting;

@@ -11,7 +11,7 @@ import { msg, render, type Text } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
 import type { Leaf } from '../../scenario/step-parts.ts';
-import { type Moment, momentsOf, type Reliance } from '../temporal/client-moments.ts';
+import { type Instant, type Moment, momentsOf, type Reliance } from '../temporal/client-moments.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { TrackedPart } from '../view/reads.ts';
 
@@ -26,6 +26,12 @@ export interface ClientOutcome {
 /** From this time on, new clients have this outcome. */
 export interface ClientChange extends ClientOutcome {
   readonly atUs: number;
+}
+
+/** What clients have found at an instant of a run that had assumed these `changes` by then. */
+export interface ClientAnswer extends Required<Instant> {
+  readonly changes: readonly ClientChange[];
+  readonly outcome: ClientOutcome;
 }
 
 /** A `cluster: serving` that the servers have left to the clients. */

@@ -25,8 +25,8 @@ export interface WatchedInReplay {
 export interface Experiment {
   readonly checks: readonly WatchedInReplay[];
   readonly actionCount: number;
-  /** `true` leaves the workloads their pace while they are filling a disk, since the effect depends on it. */
-  readonly slowsWorkloads?: true | 'always';
+  /** The workloads still keep their pace while they are filling a disk, since the effect depends on it. */
+  readonly slowsWorkloads?: true;
   /** From this time on, no fault ends by itself, and no trigger fires. */
   readonly freezesFaultsUs?: number;
   /** Also records the past of all checks, from the fault before the first of them. */

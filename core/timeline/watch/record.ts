@@ -23,6 +23,7 @@ import type { Text } from '../../base/errors/message.ts';
 import type { CheckSubject } from '../../plugin/matchers/world.ts';
 import type { Span } from '../../plugin/values/source.ts';
 import type { Transient } from '../../simulator/host/system.ts';
+import type { ClientAnswer } from '../assertions/client-evidence.ts';
 import type { Sample } from '../temporal/signal.ts';
 
 /** The position of a step among all steps of the scenario. Each round of a loop has its own. */
@@ -46,6 +47,8 @@ export interface WatchRecord {
   readonly timelineEnd: { readonly timeUs: number; readonly actionCount: number };
   /** Whether the scenario has workloads. They run until `timelineEnd`. */
   readonly hasWorkloads: boolean;
+  /** What clients have found in the run, so that its replays need not ask again. */
+  readonly clientAnswers?: readonly ClientAnswer[] | undefined;
 }
 
 export interface RecordedStep {
@@ -180,8 +183,6 @@ export interface ClusterAtCheck {
   readonly impairments: readonly Impairment[];
   /** A daemon is not ready or has not joined, or a fault is waiting for its trigger. */
   readonly isUnsettled: boolean;
-  /** A `disk` fault has left some free space, which writers can use up. */
-  readonly hasFillingDisk?: boolean;
   readonly lastDamageUs: number;
   readonly lastTriggerUs: number;
   /** When a `wait`, `at`, `for` or `sleep` last ended. */

@@ -334,9 +334,11 @@ export class Workloads implements RunObserver {
     name: string,
     argument: boolean | number | null,
   ): void {
+    // Only the watch sets a minimum pause, and clients would be probed around each action.
+    const isAction = name !== MIN_PAUSE_COMMAND;
     for (const { host, pid, exitedAt } of workers) {
       if (pid === undefined || exitedAt !== undefined) continue;
-      this.context.timeline.send(host, { verb: 'command', pid, name, argument });
+      this.context.timeline.send(host, { verb: 'command', pid, name, argument }, isAction);
     }
   }
 

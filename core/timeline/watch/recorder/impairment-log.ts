@@ -64,7 +64,7 @@ export class ImpairmentLog {
 
   /** The impairments in the result are live objects, not copies: their `endedUs` is filled in when they end. */
   snapshot(): ClusterAtCheck {
-    const { scenario, armed, faultState } = this.context;
+    const { scenario, armed } = this.context;
     const daemons = scenario.cluster.hosts.flatMap((host) =>
       unique(this.rolesOn(host)).map((role) => ({ host, role })),
     );
@@ -82,7 +82,6 @@ export class ImpairmentLog {
       ...this.last,
       impairments: [...this.faults.values(), ...down, ...damage],
       isUnsettled: armed.size > 0 || daemons.some((daemon) => this.isStarting(daemon)),
-      hasFillingDisk: faultState.hasFillingDisk,
       lastWaitUs: this.steps.lastWaitUs,
     };
   }

@@ -21,7 +21,7 @@ import type { StepView } from '../../view/step-view.ts';
 import type { Workloads } from '../../workloads/workloads.ts';
 import { REPLAY_JITTER_US } from '../durations.ts';
 import type { Experiment, ExperimentResult, WatchedInReplay } from '../experiment.ts';
-import type { StepId, WatchRecord } from '../record.ts';
+import { NEVER, type StepId, type WatchRecord } from '../record.ts';
 import { Recorder } from './recorder.ts';
 import { slowDownWorkloads } from './slow-workloads.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -35,6 +35,8 @@ interface ReplayContext extends WatchContext {
 export class ReplayWatch implements RunObserver {
   /** Set once the last step of the experiment has begun. It never resolves, and no further step begins. */
   suspension: Promise<never> | undefined;
+  /** Until this time, the replay has done what the run did. */
+  equalUntilUs: number;
   private readonly recorder: Recorder;
   private readonly unopened: Map<WatchableCheck, WatchedInReplay>;
   /** By the id of their check. */
@@ -50,7 +52,8 @@ export class ReplayWatch implements RunObserver {
     private readonly stepsOfRun: WatchRecord['steps'],
   ) {
     const { timeline, faultState, armed } = context;
-    const { checks, freezesFaultsUs } = experiment;
+    const { checks, freezesFaultsUs, omitted } = experiment;
+    this.equalUntilUs = omitted ? -1 : (freezesFaultsUs ?? NEVER);
     this.recorder = new Recorder(context);
 
     const { watchable } = this.recorder;
@@ -234,8 +237,8 @@ export class ReplayWatch implements RunObserver {
     if (hasUnopened || recorder.steps.actions.length < experiment.actionCount) return;
 
     this.suspension = new Promise(() => {});
-    const { slowsWorkloads } = experiment;
-    if (slowsWorkloads === 'always' || (slowsWorkloads && !context.faultState.hasFillingDisk)) {
+    this.equalUntilUs = Math.min(this.equalUntilUs, context.timeline.now);
+    if (experiment.slowsWorkloads && !context.faultState.hasFillingDisk) {
       const checks = experiment.checks.flatMap(({ id }) => recorder.watchable[id]?.check ?? []);
       slowDownWorkloads(context.timeline, context.workloads, checks);
     }
@@ -245,7 +248,8 @@ export class ReplayWatch implements RunObserver {
   private endIfAllClosed(): void {
     if (!this.suspension || this.recordings.some(({ isOpen }) => isOpen)) return;
     this.isComplete = true;
-    this.context.timeline.end();
+    const { timeline, clientEvidence } = this.context;
+    timeline.end({ mayResume: clientEvidence.isNeeded });
   }
 
   private abort(error: Error): void {
