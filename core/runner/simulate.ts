@@ -15,6 +15,7 @@ import { collect } from './phases/collect.ts';
 import { diagnose } from './phases/diagnose.ts';
 import { execute } from './phases/execute.ts';
 import { type FinalProbe, probeAtEnd } from './phases/final-probe.ts';
+import { playLastWatch } from './phases/last-watch.ts';
 import { playOvertime } from './phases/overtime.ts';
 import { prepare } from './phases/prepare.ts';
 import { summarize } from './phases/summarize.ts';
@@ -45,7 +46,7 @@ export async function simulate(
     const summary = summarize(run, execution, failure);
     const result = judgeExecution(summary, run.scenario.fails, failure, failed?.failedIn);
     const collected = await collect(run, execution, failure, result);
-    const watched = await playOvertime(run, collected.result);
+    const watched = await playLastWatch(run, await playOvertime(run, collected.result));
 
     const { claims } = run.timelineRun.clientEvidence;
     const finalProbe = await probeAtEnd(run, claims.at(-1));

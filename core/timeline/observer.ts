@@ -33,7 +33,7 @@ export interface RunObserver {
   /** Called at any time. If it returns true, the failure does not count for the run. */
   absorbsFailure?(reason: FailureReason): boolean;
   /** Whether the run should be able to go on after its last step. */
-  readonly needsOvertime?: boolean;
+  readonly mayGoOn?: boolean;
   /** While this is set, no further step begins. */
   readonly suspension?: Promise<never> | undefined;
 }

@@ -78,9 +78,8 @@ export class TimelineRunner {
     }
 
     if (this.suspension) await this.suspension;
-    const needsOvertime =
-      !context.failure && context.observers.some((observer) => observer.needsOvertime);
-    timeline.end({ mayResume: needsOvertime });
+    const mayResume = !context.failure && context.observers.some(({ mayGoOn }) => mayGoOn);
+    timeline.end({ mayResume });
   }
 
   private get suspension(): Promise<never> | undefined {

@@ -8,8 +8,7 @@ import { preparedForVerdict, settleNotes } from '../../core/runner/verdict/verdi
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
-import { leaves } from '../../core/scenario/step-parts.ts';
-import { collectChecks, pluginPartOf } from '../../core/timeline/assertions/check-needs.ts';
+import { checksServing } from '../../core/timeline/assertions/check-needs.ts';
 import type { RunReport } from '../run/run.ts';
 import type { GivenPlugins } from './object-plugins.ts';
 import {
@@ -106,8 +105,4 @@ function simulationsOf({
       return { ...report, result };
     },
   };
-}
-
-function checksServing(scenario: ScenarioModel): boolean {
-  return leaves(collectChecks(scenario)).some((check) => pluginPartOf(check) === 'writes');
 }

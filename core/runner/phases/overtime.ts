@@ -17,7 +17,7 @@ export async function playOvertime(
   const { runWatch, judge, timeline } = timelineRun;
   if (!runWatch) return result;
   const hasFailed = !result.passed || result.expectedFailure !== undefined;
-  if (!timeline.mayResume || hasFailed || options.replays?.length)
+  if (!timeline.mayResume || !runWatch.needsOvertime || hasFailed || options.replays?.length)
     return { ...result, watchRecord: runWatch.record };
 
   const earlierNotes = judge.notes;

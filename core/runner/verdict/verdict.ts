@@ -158,7 +158,7 @@ export async function settleNotes(
     runAll,
   }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
-  let { watchRecord, syncEffects: _effects, ...result } = executed;
+  let { watchRecord, lastWatch, syncEffects: _effects, ...result } = executed;
   let { wallTimeMs } = result;
   const timedReplay: Replayer | undefined =
     replay && !result.realProcesses
@@ -179,7 +179,7 @@ export async function settleNotes(
   if (isStrict && result.passed && watchRecord) {
     const watched = await watchChecks(
       result,
-      watchRecord,
+      { record: watchRecord, made: lastWatch ? [lastWatch] : [] },
       preparedForVerdict(scenario, true),
       timedReplay,
       runAll,

@@ -8,8 +8,7 @@
 import type { ScenarioResult } from '../../result/result.ts';
 import { readNotes } from '../../result/stored-notes.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { Experiment } from '../../timeline/watch/experiment.ts';
-import type { MadeExperiment } from '../../timeline/watch/judge/inquiry.ts';
+import type { Experiment, MadeExperiment } from '../../timeline/watch/experiment.ts';
 import {
   type Judgement,
   judgeWatches,
@@ -33,7 +32,10 @@ const inTurn: RunAll = async (tasks) => {
 
 export async function watchChecks(
   result: ScenarioResult,
-  record: WatchRecord,
+  {
+    record,
+    made: madeInRun,
+  }: { readonly record: WatchRecord; readonly made: readonly MadeExperiment[] },
   { watchProfile, waivers }: ScenarioModel,
   replay: Replayer | undefined,
   runAll: RunAll = inTurn,
@@ -54,7 +56,7 @@ export async function watchChecks(
     return { experiment, result };
   };
 
-  const made: MadeExperiment[] = [];
+  const made = [...madeInRun];
   for (;;) {
     const judgement = judgeWatches(run, made);
     if ('notes' in judgement) return judgement;

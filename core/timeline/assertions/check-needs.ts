@@ -103,3 +103,7 @@ export function pluginsNamedBy(
   ]);
   return unique(compact(declarations).map(({ plugin }) => plugin));
 }
+
+export function checksServing(scenario: ScenarioModel): boolean {
+  return leaves(collectChecks(scenario)).some((check) => pluginPartOf(check) === 'writes');
+}

@@ -45,8 +45,15 @@ export interface ExperimentResult {
   readonly error: Text | undefined;
 }
 
+export interface MadeExperiment {
+  readonly experiment: Experiment;
+  readonly result: ExperimentResult;
+}
+
 /** What a run and a replay add to their result. No report contains it. */
 export interface WatchEvidence {
   readonly watchRecord?: WatchRecord;
+  /** The experiment that the run has made itself (last-watch.ts). */
+  readonly lastWatch?: MadeExperiment | undefined;
   readonly experiment?: ExperimentResult;
 }

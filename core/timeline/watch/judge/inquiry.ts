@@ -8,7 +8,7 @@
 import type { Text } from '../../../base/errors/message.ts';
 import { groupBy } from '../../../base/util/lists.ts';
 import type { WatchProfile } from '../../../scenario/watch-profiles.ts';
-import type { Experiment, ExperimentResult } from '../experiment.ts';
+import type { Experiment, ExperimentResult, MadeExperiment } from '../experiment.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import type { Watch } from './select-watch.ts';
 import type { Fall } from './signals.ts';
@@ -43,11 +43,6 @@ export type Outcome =
    */
   | { readonly kind: 'failed'; readonly watch: Watch['kind']; readonly fall: Fall }
   | { readonly kind: 'unverified'; readonly error?: Text | undefined };
-
-export interface MadeExperiment {
-  readonly experiment: Experiment;
-  readonly result: ExperimentResult;
-}
 
 type ResultOf = (experiment: Experiment) => ExperimentResult | undefined;
 

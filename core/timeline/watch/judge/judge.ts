@@ -22,14 +22,13 @@
 
 import type { CheckWatch } from '../../../result/watches.ts';
 import { type WatchProfile, withoutReplays } from '../../../scenario/watch-profiles.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Experiment, MadeExperiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
 import {
   combineExperiments,
   evaluate,
   type Inquiry,
   indexResults,
-  type MadeExperiment,
   type Outcome,
   type Watched,
 } from './inquiry.ts';

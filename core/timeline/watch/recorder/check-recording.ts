@@ -60,6 +60,11 @@ export class CheckRecording {
     return this.closedUs === undefined;
   }
 
+  /** Whether the check has been true at every sample, and has not thrown. */
+  get hasLasted(): boolean {
+    return this.samples.length === 0 && !this.recording.hasFailed;
+  }
+
   /** Whether the check held on a transient state at its first sample. */
   get beganTransient(): boolean {
     return this.recording.samples[0]?.isTransient ?? false;

@@ -16,6 +16,7 @@ import type { PassedChecks, StepOutcome } from '../../outcome.ts';
 import type { StepScope } from '../../step-scope.ts';
 import type { BoundNames } from '../../view/names.ts';
 import type { StepView } from '../../view/step-view.ts';
+import type { Experiment, ExperimentResult } from '../experiment.ts';
 import { isSignalNeeded, runNeededUntilUs } from '../judge/needs.ts';
 import { selectWatch, type Watch } from '../judge/select-watch.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
@@ -30,6 +31,12 @@ interface Followed {
   readonly check: RecordedCheck;
   readonly watch: Watch;
   readonly recording: CheckRecording;
+}
+
+interface LastWatch {
+  readonly hasFailed: boolean;
+  /** Undefined unless each check has lasted for its whole time, and nothing else has failed. */
+  readonly result: ExperimentResult | undefined;
 }
 
 export class RunWatch implements RunObserver {
@@ -54,6 +61,10 @@ export class RunWatch implements RunObserver {
 
   get needsOvertime(): boolean {
     return this.earliestEndUs > this.context.timeline.now || this.unfinishedCheck !== undefined;
+  }
+
+  get mayGoOn(): boolean {
+    return this.needsOvertime || this.followed.size > 0;
   }
 
   /** A check that has passed, but has not been recorded for long enough. */
@@ -114,11 +125,38 @@ export class RunWatch implements RunObserver {
     const { timeline } = this.context;
     const poll = () => {
       if (this.needsOvertime) timeline.lane.at(timeline.now + POLL_US, poll);
-      else timeline.end();
+      else timeline.end({ mayResume: true });
     };
     this.isInOvertime = true;
     timeline.resume();
     timeline.lane.at(timeline.now + POLL_US, poll);
+  }
+
+  /** Resumes the timeline for the checks of an experiment. Undefined unless all of them are still being recorded. */
+  beginLastWatch({ checks }: Experiment): LastWatch | undefined {
+    const { context, recorder } = this;
+    const isRequested = ({ check, watch, recording }: Followed) =>
+      recording.hasLasted &&
+      checks.some(({ id, forUs }) => id === check.id && forUs <= watch.forUs);
+    const requested = [...this.followed].filter(isRequested);
+    if (requested.length < checks.length) return undefined;
+
+    for (const followed of this.followed) if (!isRequested(followed)) followed.recording.close();
+    this.continueUntil(
+      Math.max(...requested.map(({ check, watch }) => check.stepEndedUs + watch.forUs)),
+    );
+    this.beginOvertime();
+
+    return {
+      get hasFailed() {
+        return requested.some(({ recording }) => !recording.hasLasted);
+      },
+      get result() {
+        const isComplete = context.timeline.mayResume && !this.hasFailed;
+        if (!isComplete) return undefined;
+        return { record: recorder.record, isComplete, hasOtherFailure: false, error: undefined };
+      },
+    };
   }
 
   /** The run's own verdict has been made, so a failure in overtime becomes a note. */

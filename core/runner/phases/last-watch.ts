@@ -1,0 +1,42 @@
+/**
+ * The phase after overtime: the run goes on for the long watch of its last checks, which saves a replay from the start.
+ * Its record is complete by then, so nothing that happens here counts against another check.
+ */
+
+import { areBuiltIn } from '../../plugin/loading/reserved.ts';
+import type { ScenarioResult } from '../../result/result.ts';
+import { checksServing } from '../../timeline/assertions/check-needs.ts';
+import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
+import { findLastWatch } from '../../timeline/watch/last-watch.ts';
+import type { PreparedRun } from './prepare.ts';
+
+type Watched = ScenarioResult & WatchEvidence;
+
+/** Adds `lastWatch` if the checks have lasted. Anything else is left to a replay, which the judge then asks for. */
+export async function playLastWatch(run: PreparedRun, result: Watched): Promise<Watched> {
+  const { timelineRun, coordinator, scenario, startedAtMs } = run;
+  const { runWatch, timeline } = timelineRun;
+  const hasPassed = result.passed && result.expectedFailure === undefined;
+  if (!runWatch || !hasPassed || !timeline.mayResume || !suitsLastWatch(run)) return result;
+
+  const experiment = findLastWatch(runWatch.record, scenario);
+  if (!experiment) return result;
+
+  // The result shares its lists with the run, which would add to them.
+  const sealed = structuredClone(result);
+  const watch = runWatch.beginLastWatch(experiment);
+  if (!watch) return result;
+
+  await coordinator.resume(() => watch.hasFailed);
+  const lastWatch = watch.result && { experiment, result: watch.result };
+  return { ...sealed, lastWatch, wallTimeMs: performance.now() - startedAtMs };
+}
+
+/**
+ * With a thread for each host, the watch alone would cost more than an inline replay. A user's plugin would print, and
+ * change its state, long after the run. Clients that confirm `cluster: serving` need replays anyway.
+ */
+function suitsLastWatch({ scenario, options, mode }: PreparedRun): boolean {
+  const isInlineRun = options.executor === 'inline' && mode.isReplayable && !options.replays;
+  return isInlineRun && areBuiltIn(scenario.cluster.plugins) && !checksServing(scenario);
+}
