@@ -17,6 +17,8 @@ export async function findHelpfulTuning(
 ): Promise<TunedSetting[]> {
   const { cluster, fails } = scenario;
   if (!cluster.tuning || fails || result.interrupted || !hasFailedCheck(result)) return [];
+  // The report already names a mistake in the user's own configuration, which the tuned cluster would have too.
+  if (result.failure?.warning?.at) return [];
 
   const passesWith = async (settings: readonly TunedSetting[]) =>
     (await replay(replayWith(settings))).passed;

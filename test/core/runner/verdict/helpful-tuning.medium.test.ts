@@ -63,3 +63,18 @@ timeline:
   expect(run.passed).toBe(false);
   expect(run.report()).toContain(`hdfs-site.xml: { ${SOCKET_TIMEOUT}: 10000 }`);
 });
+
+test("a failure that a mistake in the user's configuration explains costs no replay", async () => {
+  const conf = { 'hdfs-site.xml': { 'dfs.ha.fencing.methods': 'sshfence' } };
+  const texts = new Map([
+    [
+      's.yaml',
+      JSON.stringify({ cluster: { extends: 'quorate/hdfs-ha', conf }, timeline: [{ wait: '1s' }] }),
+    ],
+  ]);
+  const [scenario] = (await loadScenarios(['s.yaml'], { texts })).scenarios;
+  const failure = { ...FAILED.failure!, warning: scenario!.clusterWarnings![0] };
+  const replay = () => Promise.reject(new Error('replayed'));
+
+  expect(await findHelpfulTuning({ ...FAILED, failure }, scenario!, replay)).toEqual([]);
+});
