@@ -6,6 +6,7 @@ import { explainerOf } from './diagnosis/explainer-cache.ts';
 import { explainFailure } from './diagnosis/failure.ts';
 import { spentLimits } from './diagnosis/spent-limits.ts';
 import { explainWaits } from './diagnosis/waits.ts';
+import { planSecondRun } from './failure/second-run/plan.ts';
 import { loadConsoleMask } from './redaction/console-mask.ts';
 
 export const RUN_EXPLAINER: RunExplainer = {
@@ -14,6 +15,7 @@ export const RUN_EXPLAINER: RunExplainer = {
   withAwaitedTimeouts: (steps, { reader }) => withAwaitedTimeouts(steps, explainerOf(reader)),
   spentLimits: ({ timelineRun, reader, annotations }) =>
     spentLimits(explainerOf(reader).traceIndex, annotations, timelineRun.registry),
+  planLongerWait: (scenario, result) => planSecondRun(scenario, result)?.replay.within,
 
   causesOfLastChange(reader, lanes) {
     const explainer = explainerOf(reader);

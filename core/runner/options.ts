@@ -2,6 +2,7 @@
 
 import type { Text } from '../base/errors/message.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
+import type { ScenarioResult } from '../result/result.ts';
 import type { WindowMode } from '../simulator/kernel/coordinator.ts';
 import type { Executor } from '../simulator/kernel/executor.ts';
 import type { ProgressListener } from '../simulator/kernel/lane.ts';
@@ -13,11 +14,12 @@ import type { InteractiveClient } from './modes/interactive-client.ts';
 import type { RunMode } from './modes/run-mode.ts';
 import type { ExternalPeers } from './modes/served-controller.ts';
 import type { ConsoleOptions } from './plugin-console.ts';
+import type { EventBudget } from './replay/budget.ts';
 import type { Replay } from './replay/replay.ts';
 import type { RunExplainer } from './run-explainer.ts';
 import type { RunSpecification } from './specification.ts';
 
-export interface RunOptions extends TimelineOptions, ConsoleOptions {
+export interface RunOptions extends Omit<TimelineOptions, 'keepsMissedWait'>, ConsoleOptions {
   /** True in a sweep of many seeds. An unmet `sometimes` then does not fail the run, as another seed may meet it. */
   readonly ofSweep?: boolean;
   readonly executor: 'threads' | 'inline' | 'real';
@@ -35,8 +37,10 @@ export interface RunOptions extends TimelineOptions, ConsoleOptions {
   readonly replays?: readonly Replay[] | undefined;
   /** What clients have found for the same scenario and seed. The run applies it, and needs no replay. */
   readonly clientObservations?: ClientObservations | undefined;
-  /** Interrupts the run once its hosts have fired this many events after `fromUs`. Only `inline` supports it. */
-  readonly budget?: { readonly fromUs: number; readonly events: number };
+  /** Interrupts the run once it is spent. */
+  readonly budget?: EventBudget;
+  /** If set, a failed check may go on waiting (phases/longer-wait.ts). This gets the run's result before it does. */
+  readonly onFailedCheck?: ((result: ScenarioResult) => void) | undefined;
   /** Only for tests, which compare the tracking of reads with evaluating everything every time. */
   readonly tracker?: ReadTracker;
   /** Shared memory of the watchdog, one slot per lane (see `ProgressBoard`). */

@@ -7,6 +7,8 @@ import type { Failure } from '../result/failure.ts';
 import type { CauseLink } from '../result/failure-facts.ts';
 import type { ScenarioResult } from '../result/result.ts';
 import type { StepResult } from '../result/step.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { TimeLimit } from '../scenario/step-parts.ts';
 import type { Coordinator, RunOutcome } from '../simulator/kernel/coordinator.ts';
 import type { Annotation } from '../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../timeline/failure-draft.ts';
@@ -24,6 +26,8 @@ export interface RunExplainer {
   ): Pick<ScenarioResult, 'outages' | 'longestWait'>;
   withAwaitedTimeouts(steps: readonly StepResult[], run: EndedRun): readonly StepResult[];
   spentLimits(run: EndedRun): SpentLimit[];
+  /** A longer limit for the step that has failed. Undefined if waiting is unlikely to help. */
+  planLongerWait(scenario: ScenarioModel, result: ScenarioResult): TimeLimit | undefined;
 
   /** For a paused run: why a daemon on these lanes last changed its state. */
   causesOfLastChange(reader: TraceReader, lanes: ReadonlySet<number>): CauseLink[];

@@ -16,13 +16,14 @@ import { diagnose } from './phases/diagnose.ts';
 import { execute } from './phases/execute.ts';
 import { type FinalProbe, probeAtEnd } from './phases/final-probe.ts';
 import { playLastWatch } from './phases/last-watch.ts';
+import { type LongerWaitEvidence, playLongerWait } from './phases/longer-wait.ts';
 import { playOvertime } from './phases/overtime.ts';
 import { prepare } from './phases/prepare.ts';
 import { summarize } from './phases/summarize.ts';
 import { judgeExecution, selectFailure } from './verdict/verdict.ts';
 
 export interface SimulationResult extends Collected {
-  readonly result: ScenarioResult & WatchEvidence;
+  readonly result: ScenarioResult & WatchEvidence & LongerWaitEvidence;
   readonly reader: TraceReader;
   readonly clients: {
     /** The moments at which a verdict has relied on `cluster: serving`. */
@@ -46,12 +47,14 @@ export async function simulate(
     const summary = summarize(run, execution, failure);
     const result = judgeExecution(summary, run.scenario.fails, failure, failed?.failedIn);
     const collected = await collect(run, execution, failure, result);
-    const watched = await playLastWatch(run, await playOvertime(run, collected.result));
 
+    // The trace is sealed. Whatever lets the run go on from here saves a replay from the start.
+    const watched = await playLastWatch(run, await playOvertime(run, collected.result));
+    const waited = await playLongerWait(run, scenario, watched);
     const { claims } = run.timelineRun.clientEvidence;
     const finalProbe = await probeAtEnd(run, claims.at(-1));
     const clients = { claims, finalProbe, outcome: run.clients?.outcome };
-    return { ...collected, result: watched, clients };
+    return { ...collected, result: waited, clients };
   } finally {
     await run.executor.stop();
   }

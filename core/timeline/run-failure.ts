@@ -29,6 +29,7 @@ interface FailureContext {
   readonly stepTracker: StepTracker;
   readonly results: StepResults;
   readonly observers: readonly RunObserver[];
+  readonly missedWait: { readonly path: string | undefined };
 }
 
 export class RunFailure {
@@ -42,7 +43,7 @@ export class RunFailure {
 
   /** A failure does not count after the end, or if an observer absorbs it, as the watch does after the final checks. */
   record(reason: FailureReason): void {
-    const { timeline, scenario, stepTracker, results, observers } = this.context;
+    const { timeline, scenario, stepTracker, results, observers, missedWait } = this.context;
     if (timeline.endedAt !== undefined || timeline.isSuspended) return;
     if (observers.some((observer) => observer.absorbsFailure?.(reason))) return;
     if (this.draft) return timeline.end();
@@ -61,7 +62,14 @@ export class RunFailure {
     const facts = { kind, by: reason.by ?? '', step: step ?? '' };
     timeline.lane.emitWorded('timeline/failed', facts, { message: english(message) });
     // The remaining checks of `eventually` are still made; the runner ends the timeline after them.
-    if (step !== GOALS_PATH || this.draft.exit !== 1) timeline.end();
+    if (step !== GOALS_PATH || this.draft.exit !== 1)
+      timeline.end({ mayResume: missedWait.path !== undefined });
+  }
+
+  /** Lets the run go on as if it had not failed. */
+  forget(): void {
+    this.draft = undefined;
+    this.failedIn = NO_STEPS;
   }
 
   /**
@@ -110,8 +118,7 @@ export class RunFailure {
     if (!isNamedBy(context.scenario.fails, failure, this.failedIn)) return false;
 
     this.known ??= { failure, failedIn: this.failedIn };
-    this.draft = undefined;
-    this.failedIn = NO_STEPS;
+    this.forget();
     context.stepTracker.ends(GOALS_PATH);
     return true;
   }

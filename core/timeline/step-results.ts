@@ -27,6 +27,11 @@ export class StepResults {
     this.running.set(begun.scope.path, begun);
   }
 
+  /** Undefined unless the step is running. */
+  begunAt(path: string): BegunStep | undefined {
+    return this.running.get(path);
+  }
+
   add(begun: BegunStep, outcome: StepOutcome, { passed }: Pick<StepResult, 'passed'>): StepResult {
     const result = this.resultOf(begun, outcome, { passed });
     for (const details of this.details) Object.assign(result, details());

@@ -36,6 +36,7 @@ import { StepResults } from './step-results.ts';
 import type { StepScope } from './step-scope.ts';
 import { StepTracker } from './step-tracker.ts';
 import { dispatchStep } from './steps/index.ts';
+import { MissedWait } from './steps/missed-wait.ts';
 import type { ArmedStep, StepContext } from './steps/step-context.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { TimelineHooks, TimelineMode } from './timeline-mode.ts';
@@ -61,6 +62,8 @@ export interface TimelineOptions {
   /** If a transcript's expected output differs, report an update for the file instead of a failure. */
   readonly update?: boolean;
   readonly onStep: (step: StepResult) => void;
+  /** Whether a check that fails the run may go on waiting afterwards. */
+  readonly keepsMissedWait?: boolean;
 }
 
 export class TimelineRun implements RunnerContext {
@@ -80,6 +83,7 @@ export class TimelineRun implements RunnerContext {
   readonly faultState: FaultState;
   readonly supervisor = new Supervisor(this);
   readonly effects = new FaultEffectChecker(this);
+  readonly missedWait: MissedWait;
   readonly signals = new StepSignals(this);
   readonly namedSubjects = new NamedSubjects(this.observe);
   readonly clientEvidence: ClientEvidence;
@@ -118,6 +122,7 @@ export class TimelineRun implements RunnerContext {
   ) {
     this.runner = new TimelineRunner(this, options.seed);
     this.results = new StepResults(timeline);
+    this.missedWait = new MissedWait(this, options.keepsMissedWait ?? false);
     this.uptimeUs = pickUptimeUs(scenario.uptime, options.seed);
     this.faultState = new FaultState(view.tracker.part('faults'));
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));

@@ -48,10 +48,6 @@ export class InlineExecutor implements Executor {
       for (const process of table.living.values()) process.release?.();
   }
 
-  get fired(): number {
-    return this.machines.reduce((sum, { lane }) => sum + lane.fired, 0);
-  }
-
   get active(): Machine | undefined {
     return this.latest?.lane.current ? this.latest : undefined;
   }

@@ -63,6 +63,7 @@ export function takeWindowResult(lane: Lane): WindowResult {
   return {
     lane: lane.index,
     next: lane.next,
+    fired: lane.fired,
     outbox: lane.takeOutbox(),
     trace: lane.takeTrace(),
     detail: lane.detail,

@@ -70,9 +70,10 @@ export class TransportEncoder {
 
   results(results: readonly WindowResult[]): Uint8Array {
     const { encoder } = this;
-    for (const { lane, next, outbox, trace, detail } of results) {
+    for (const { lane, next, fired, outbox, trace, detail } of results) {
       encoder.varint(lane);
       encoder.value(next);
+      encoder.varint(fired);
       this.messages(outbox);
       encoder.value(trace);
       encoder.value(detail);
@@ -131,6 +132,7 @@ export class TransportDecoder {
       results.push({
         lane: decoder.varint(),
         next: this.number(),
+        fired: decoder.varint(),
         outbox: this.messages(),
         trace: decoder.value() as Uint8Array,
         detail: decoder.value() as string,

@@ -68,11 +68,15 @@ export async function executeRun(
 
   progress?.begin(planned);
   const request = requestFor(planned, session, hooks);
-  const { result, chart } = await (interactiveRun ?? pool).run(request);
+  const onRepeat = (failed: ScenarioResult) => onFailure(withCommands(failed, planned, session));
+  const looksFurther = isReplayable && !isSweep;
+  // A different trace on another executor would replace the failure.
+  const onFailedCheck = looksFurther && !settings.verifyDeterminism ? onRepeat : undefined;
+  const { result, chart } = await (interactiveRun ?? pool).run({ ...request, onFailedCheck });
   const verified = await verifyTrace(result, planned, request, session);
-  const onRepeat = () => onFailure(withCommands(verified, planned, session));
-  const explained =
-    isReplayable && !isSweep ? await withLaterOutcome(verified, request, pool, onRepeat) : verified;
+  const explained = looksFurther
+    ? await withLaterOutcome(verified, request, pool, onRepeat)
+    : verified;
   const settlingFromMs = performance.now();
   const judged = await settleNotes(explained, scenario, {
     isStrict: settings.isStrict,

@@ -1,32 +1,33 @@
 /**
- * Finds out when a failed check would have held, by replaying the run with more time for that one step.
+ * Finds out when a failed check would have held, by giving that one step more time. The run itself has done so if it
+ * could (core/runner/phases/longer-wait.ts). Otherwise it takes a replay.
  *
  * If a command still fails, and a pending timeout needs longer, another replay waits for that timeout and retries the
- * command rarely. Neither replay changes the verdict.
+ * command rarely. None of this changes the verdict.
  */
 
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { LongerWait, LongerWaitEvidence } from '../../../core/runner/phases/longer-wait.ts';
+import { LONGER_WAIT_EVENTS } from '../../../core/runner/replay/budget.ts';
 import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import { runningTimeouts } from '../../../report/failure/later.ts';
 import { planSecondRun, type SecondRun } from '../../../report/failure/second-run/plan.ts';
 
-/** Limits the replay to a few seconds of CPU, in case daemons retry in a tight loop. */
-const BUDGET_EVENTS = 200_000;
-
 /** Adds `failure.later`. Calls `onRepeat` before the replay starts, so that the failure can be printed at once. */
 export async function withLaterOutcome(
-  result: ScenarioResult,
+  { longerWait, ...result }: ScenarioResult & LongerWaitEvidence,
   request: RunRequest,
   pool: RunPool,
-  onRepeat: () => void,
+  onRepeat: (failed: ScenarioResult) => void,
 ): Promise<ScenarioResult> {
   const { failure } = result;
   const { scenario } = request;
   const extended = planSecondRun(scenario, result);
   if (!failure || !extended) return result;
+  if (longerWait) return withLater(result, laterOutcome(failure, extended, longerWait));
 
-  onRepeat();
+  onRepeat(result);
   const beganMs = performance.now();
 
   let later = await replayExtended(failure, extended, request, pool);
@@ -39,7 +40,11 @@ export async function withLaterOutcome(
   }
 
   const wallTimeMs = result.wallTimeMs + performance.now() - beganMs;
-  return { ...result, wallTimeMs, failure: { ...failure, ...(later && { later }) } };
+  return withLater({ ...result, wallTimeMs }, later);
+}
+
+function withLater(result: ScenarioResult, later: Failure['later']): ScenarioResult {
+  return later ? { ...result, failure: { ...result.failure!, later } } : result;
 }
 
 async function replayExtended(
@@ -48,7 +53,7 @@ async function replayExtended(
   request: RunRequest,
   pool: RunPool,
 ): Promise<Failure['later']> {
-  const budget = { fromUs: failure.atMs * 1_000, events: BUDGET_EVENTS };
+  const budget = { fromUs: failure.atMs * 1_000, events: LONGER_WAIT_EVENTS };
   const replayed = await pool.replay(request, extended.replay, {
     collect: { timeouts: true },
     budget,
@@ -63,7 +68,7 @@ async function replayExtended(
 function laterOutcome(
   failure: Failure,
   { limitMs, hadLimit, expectsError, earliestEndMs }: SecondRun,
-  replayed: ScenarioResult,
+  replayed: LongerWait,
 ): Failure['later'] {
   const step = replayed.steps.find(({ path }) => path === failure.step);
   if (!step) {

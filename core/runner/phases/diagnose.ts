@@ -7,9 +7,11 @@ import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
+type EndedTrace = Pick<Execution, 'outcome' | 'reader' | 'annotations'>;
+
 export function diagnose(
   run: PreparedRun,
-  execution: Execution,
+  execution: EndedTrace,
   draft: FailureDraft,
 ): Promise<Failure> {
   const { explainer, timelineRun, coordinator, names } = run;
@@ -29,7 +31,7 @@ export function diagnose(
 /** What the later checks of `eventually` did cannot explain the failure of an earlier one. */
 function readerUpToFailure(
   { readTrace }: PreparedRun,
-  { outcome, reader }: Execution,
+  { outcome, reader }: EndedTrace,
   { step, time: failedAtUs }: FailureDraft,
 ): TraceReader {
   if (step !== GOALS_PATH || failedAtUs >= outcome.end) return reader;

@@ -3,11 +3,10 @@
  * Its record is complete by then, so nothing that happens here counts against another check.
  */
 
-import { areBuiltIn } from '../../plugin/loading/reserved.ts';
 import type { ScenarioResult } from '../../result/result.ts';
-import { checksServing } from '../../timeline/assertions/check-needs.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { findLastWatch } from '../../timeline/watch/last-watch.ts';
+import { mayOutlastVerdict } from '../outlasting.ts';
 import type { PreparedRun } from './prepare.ts';
 
 type Watched = ScenarioResult & WatchEvidence;
@@ -32,11 +31,7 @@ export async function playLastWatch(run: PreparedRun, result: Watched): Promise<
   return { ...sealed, lastWatch, wallTimeMs: performance.now() - startedAtMs };
 }
 
-/**
- * With a thread for each host, the watch alone would cost more than an inline replay. A user's plugin would print, and
- * change its state, long after the run. Clients that confirm `cluster: serving` need replays anyway.
- */
+/** With a thread for each host, the watch alone would cost more than an inline replay. */
 function suitsLastWatch({ scenario, options, mode }: PreparedRun): boolean {
-  const isInlineRun = options.executor === 'inline' && mode.isReplayable && !options.replays;
-  return isInlineRun && areBuiltIn(scenario.cluster.plugins) && !checksServing(scenario);
+  return options.executor === 'inline' && !options.replays && mayOutlastVerdict(scenario, mode);
 }

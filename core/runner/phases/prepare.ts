@@ -25,8 +25,10 @@ import { loadClusterRegistry } from '../machines.ts';
 import type { RunHooks, RunMode } from '../modes/run-mode.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
+import { mayOutlastVerdict } from '../outlasting.ts';
 import { filterConsole } from '../plugin-console.ts';
 import { adaptScenario } from '../replay/adapt-scenario.ts';
+import { budgetGuard } from '../replay/budget.ts';
 import { scheduleReplays } from '../replay/schedule-replays.ts';
 import type { RunExplainer } from '../run-explainer.ts';
 import { createRunSpecification, type RunSpecification } from '../specification.ts';
@@ -134,7 +136,8 @@ function createTimelineRun(
   timeline.lane.progress = options.progress;
   const { tracker = new ReadTracker() } = options;
   const view = new ObservedCluster(timeline, tracker, names, hosts, mode.maxKeptEvents);
-  return new TimelineRun(timeline, view, registry, scenario, mode, options);
+  const keepsMissedWait = options.onFailedCheck !== undefined && mayOutlastVerdict(scenario, mode);
+  return new TimelineRun(timeline, view, registry, scenario, mode, { ...options, keepsMissedWait });
 }
 
 /** Ends the run at a defect in the code of a host or of the timeline, such as an uncaught exception. */
@@ -183,10 +186,10 @@ function createCoordinator(
   timelineRun: TimelineRun,
   clients: ClientProbe | undefined,
 ): Coordinator {
-  const isOverBudget = budgetGuard(executor, options);
+  const isOverBudget = budgetGuard(() => coordinator.firedEvents, options.budget);
   const keepsAll = collectors.some(({ keepsWholeTrace }) => keepsWholeTrace);
 
-  return new Coordinator(executor, timelineRun.timeline, {
+  const coordinator: Coordinator = new Coordinator(executor, timelineRun.timeline, {
     lanes: names.length,
     lookahead: spec.lookahead,
     windows: options.windows ?? 'reach',
@@ -201,20 +204,7 @@ function createCoordinator(
       return clients?.outcome !== undefined || options.interrupted() || isOverBudget(time);
     },
   });
-}
-
-/** Returns a function to call before each window, which says whether the run has spent its budget of events. */
-function budgetGuard(
-  executor: Executor,
-  { budget }: SimulationOptions,
-): (timeUs: number) => boolean {
-  let firedBefore: number | undefined;
-  return (timeUs) => {
-    if (!budget || timeUs < budget.fromUs) return false;
-    const { fired = 0 } = executor;
-    firedBefore ??= fired;
-    return fired - firedBefore > budget.events;
-  };
+  return coordinator;
 }
 
 function traceReaders(

@@ -62,6 +62,9 @@ export interface Pacer {
   due(next: number): Promise<void> | undefined;
 }
 
+/** Called between windows with the start time of the next one. Returning true ends the run there. */
+type Interruption = (time: number) => boolean;
+
 export interface CoordinatorOptions {
   readonly lanes: number;
   readonly lookahead: number;
@@ -72,8 +75,7 @@ export interface CoordinatorOptions {
   /** Ties virtual time to a clock. If unset, the run goes as fast as possible. */
   readonly pace?: Pacer | undefined;
   readonly inputs?: readonly LaneMessage[] | undefined;
-  /** Called between windows with the start time of the next one. Returning true ends the run there. */
-  readonly interrupted: (time: number) => boolean;
+  readonly interrupted: Interruption;
   /** Called between windows, so that the thread can still receive messages when it also runs the hosts. */
   readonly yieldToEventLoop?: (() => Promise<void> | undefined) | undefined;
 }
@@ -100,12 +102,15 @@ const WINDOWS_PER_TURN = 512;
 const noKinds = (): boolean => false;
 
 export class Coordinator {
+  /** The events that all hosts have fired so far. */
+  firedEvents = 0;
   private readonly log: TraceLog;
   private readonly agenda: LaneHeap;
   private readonly inboxes: LaneMessage[][];
+  private readonly firedByLane: number[];
   private windowCount = 0;
   private executed = 0;
-  private isDone = () => false;
+  private isDone: Interruption = () => false;
   private readonly details = new Map<number, string>();
   private readonly observed = (kind: string): boolean => this.timeline.observes(kind);
 
@@ -117,6 +122,7 @@ export class Coordinator {
     this.log = new TraceLog(options.lanes, options.keepTrace, options.pageStore);
     this.agenda = new LaneHeap(options.lanes);
     this.inboxes = Array.from({ length: options.lanes }, () => []);
+    this.firedByLane = this.inboxes.map(() => 0);
     for (const message of options.inputs ?? []) this.route(message);
   }
 
@@ -125,14 +131,22 @@ export class Coordinator {
     return this.untilEnd();
   }
 
-  /**
-   * Goes on after the timeline has resumed. The trace stays as it was at the first end.
-   * @param isDone called between windows. Returning true interrupts the run
-   */
-  async resume(isDone = () => false): Promise<RunOutcome['reason']> {
+  /** Goes on after the timeline has resumed. The trace stays as it was at the first end. */
+  async resume(isDone: Interruption = () => false): Promise<RunOutcome['reason']> {
+    this.log.discardLater();
+    return (await this.goOn(isDone)).reason;
+  }
+
+  /** Like `resume`, but adds to the trace. Readers of the earlier outcome must not be used any more. */
+  extend(isDone: Interruption): Promise<RunOutcome> {
+    this.log.reopen();
+    return this.goOn(isDone);
+  }
+
+  private goOn(isDone: Interruption): Promise<RunOutcome> {
     this.isDone = isDone;
     this.applyTimelineResult();
-    return (await this.untilEnd()).reason;
+    return this.untilEnd();
   }
 
   private async untilEnd(): Promise<RunOutcome> {
@@ -167,11 +181,23 @@ export class Coordinator {
 
   /** Sends a query to a host after the end of the run. The answer is not part of the run. */
   async queryHost(to: number, body: PlainValue): Promise<readonly TraceRecord[]> {
-    const time = Math.max(this.executed, this.timeline.lane.now + this.options.lookahead);
+    const { lane, mayResume } = this.timeline;
+    const arrival = lane.now + this.options.lookahead;
+    // If the run may go on, no host has passed that time, and none may do so alone.
+    const time = mayResume ? arrival : Math.max(this.executed, arrival);
     const query = { to, time, source: TIMELINE, sequence: 0, cause: undefined, body };
     const inbox = [...this.takeInbox(to), query];
     const [result] = await this.executor.window([{ lane: to, end: time + 1, inbox }]);
-    return result ? this.log.push(to, result.trace) : [];
+    if (!result) return [];
+
+    const records = this.log.push(to, result.trace);
+    // The host has also fired its own events up to the query. A run that goes on must not lose what they have sent.
+    if (mayResume)
+      this.applyResult(
+        result,
+        records.filter(({ kind }) => this.observed(kind)),
+      );
+    return records;
   }
 
   /** Runs some windows. Returns early if the run ends, or has to wait for the returned promise. */
@@ -189,7 +215,8 @@ export class Coordinator {
 
       const listening = this.options.yieldToEventLoop?.();
       if (listening) return listening;
-      if (this.options.interrupted(next) || this.isDone()) return this.outcome(next, 'interrupted');
+      if (this.options.interrupted(next) || this.isDone(next))
+        return this.outcome(next, 'interrupted');
 
       const waiting = pace?.due(next);
       if (waiting) return waiting;
@@ -266,17 +293,20 @@ export class Coordinator {
   }
 
   private applyResults(results: Results): void {
-    for (const result of results) this.applyResult(result);
+    for (const result of results)
+      this.applyResult(result, this.log.push(result.lane, result.trace, this.observed));
     this.applyTimelineResult();
   }
 
-  private applyResult(result: WindowResult): void {
-    const { lane, next, outbox, trace, detail } = result;
+  private applyResult(result: WindowResult, observed: readonly TraceRecord[]): void {
+    const { lane, next, fired, outbox, detail } = result;
     assert(next >= this.log.sealedUntil, 'a host has no event before the start of its window');
     this.agenda.set(lane, Math.min(next, this.earliestArrival(lane)));
+    this.firedEvents += fired - this.firedByLane[lane]!;
+    this.firedByLane[lane] = fired;
     if (detail !== '') this.details.set(lane, detail);
     for (const message of outbox) this.route(message);
-    for (const record of this.log.push(lane, trace, this.observed)) this.forwardToTimeline(record);
+    for (const record of observed) this.forwardToTimeline(record);
   }
 
   private applyTimelineResult(): void {

@@ -13,6 +13,8 @@ export interface WindowResult {
   readonly lane: number;
   /** Time of the next event, or Infinity. */
   readonly next: number;
+  /** The number of events that the lane has fired so far. */
+  readonly fired: number;
   readonly outbox: readonly LaneMessage[];
   readonly trace: Uint8Array;
   /** The stack trace if code of this lane failed, otherwise empty. */
@@ -29,7 +31,5 @@ export interface Executor {
   step?(lane: number, inbox: readonly LaneMessage[]): WindowResult | Promise<WindowResult>;
   /** Reads the state of a host between windows. The trace does not change. */
   inspect?(lane: number, probe: PlainValue): PlainValue | Promise<PlainValue>;
-  /** The events that all lanes have fired so far. Only known if they run in the caller's thread. */
-  readonly fired?: number;
   stop(): Promise<void>;
 }

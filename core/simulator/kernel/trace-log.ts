@@ -14,6 +14,7 @@ type KindFilter = (kind: string) => boolean;
 export class TraceLog {
   private readonly lanes: readonly LaneLog[];
   private isClosed = false;
+  private isDiscarding = false;
   sealedUntil = 0;
 
   /** @param keep how many records per lane to retain for {@link merged}; dropped records are still hashed */
@@ -25,8 +26,8 @@ export class TraceLog {
   push(lane: number, chunk: Uint8Array, wants: KindFilter = ALL_KINDS): readonly TraceRecord[] {
     if (chunk.length === 0) return NONE;
     const log = this.lanes[lane]!;
-    if (this.isClosed) return log.decode(chunk, wants);
-    if (log.hasBacklog) log.seal(this.sealedUntil);
+    if (this.isDiscarding) return log.decode(chunk, wants);
+    if (log.hasBacklog && !this.isClosed) log.seal(this.sealedUntil);
     return log.push(chunk, wants);
   }
 
@@ -47,6 +48,16 @@ export class TraceLog {
     this.seal(time);
     this.sealedLanes[0]!.seal(time + 1);
     this.isClosed = true;
+  }
+
+  /** Makes the records since `close` a part of the trace, and accepts more. */
+  reopen(): void {
+    this.isClosed = false;
+  }
+
+  /** Call after `close` if the trace will not be reopened, so that it stops growing. */
+  discardLater(): void {
+    this.isDiscarding = true;
   }
 
   /** SHA-256 over the hashes of the lanes, in lane order. Covers all sealed records. */

@@ -10,6 +10,7 @@ import { memoize } from '../../base/util/maps.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
 import { allSteps, type Step } from '../../scenario/model.ts';
+import type { TimeLimit } from '../../scenario/step-parts.ts';
 import { SECOND } from '../../simulator/kernel/time.ts';
 import { PATIENCE_US } from '../actions/commands.ts';
 import { isStepError } from '../failure-draft.ts';
@@ -191,6 +192,14 @@ export function longestWait({ timeline, scenario, mode, uptimeUs }: RunContext) 
   if (!mode.endsWithTimeline) return { min: 0, max: Number.POSITIVE_INFINITY };
   const leftUs = scenario.cluster.limits.time + uptimeUs - timeline.now;
   return { min: 0, max: Math.max(PATIENCE_US, Math.floor(leftUs / SECOND - 1) * SECOND) };
+}
+
+/** Judges a signal again, after it has missed its window. */
+export function withLaterDeadline(signal: StepSignal, { max }: TimeLimit): StepSignal {
+  const decided = signal.decided.then(({ window }) =>
+    judge(signal.recording, { ...window, deadline: window.start + max }),
+  );
+  return { ...signal, decided };
 }
 
 /**

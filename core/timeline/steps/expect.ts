@@ -16,15 +16,24 @@ import { heldAt, sinceTime } from './within.ts';
 
 type Held = Extract<WindowDecision, { kind: 'held' }>;
 
-export async function runExpect(running: RunningStep<'expect'>): Promise<StepOutcome> {
+/** @param earlierSignal set if the step has missed its limit, and goes on waiting */
+export async function runExpect(
+  running: RunningStep<'expect'>,
+  earlierSignal?: StepSignal,
+): Promise<StepOutcome> {
   const { context, step, scope } = running;
-  const signal = context.signals.take(step, scope, sinceTime(running));
+  const signal = earlierSignal ?? context.signals.take(step, scope, sinceTime(running));
   const { recording } = signal;
   const beganAt = context.timeline.now;
   context.faultState.lastCheckedUs = beganAt;
+  let isKept = false;
   try {
     const { window, decision } = await signal.decided;
-    if (decision.kind !== 'held') throw missFailure(running, signal, decision, window);
+    if (decision.kind !== 'held') {
+      const failure = missFailure(running, signal, decision, window);
+      isKept = context.missedWait.keep(running, signal, runExpect);
+      throw failure;
+    }
 
     // With `since`, the check may have held before this step began, and be false now. Later steps rely on it, so wait
     // until it is true again, at most until the deadline.
@@ -40,7 +49,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     scope.names.bindCaptures(recording.run.captured);
     return { ...heldAt(running, decision.at), passed };
   } finally {
-    recording.close();
+    if (!isKept) recording.close();
   }
 }
 

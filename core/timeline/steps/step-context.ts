@@ -19,6 +19,7 @@ import type { StepTracker } from '../step-tracker.ts';
 import type { TimelineHooks } from '../timeline-mode.ts';
 import type { StepHandle } from '../view/names.ts';
 import type { ViewSources } from '../view/step-view.ts';
+import type { MissedWait } from './missed-wait.ts';
 
 export interface RunningStep<V extends Step['verb'] = Step['verb']> {
   readonly context: StepContext;
@@ -41,6 +42,7 @@ export interface StepContext extends RunContext {
   readonly supervisor: Supervisor;
   readonly shutdowns: Shutdowns;
   readonly signals: StepSignals;
+  readonly missedWait: MissedWait;
   readonly stepOrder: StepOrder;
   /** Checks that each fault has had an effect. */
   readonly effects: FaultEffectChecker;

@@ -4,7 +4,7 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import type { Step } from '../../scenario/model.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import { describeMiss } from '../assertions/missed-window.ts';
-import { longestWait } from '../assertions/step-signals.ts';
+import { longestWait, type StepSignal } from '../assertions/step-signals.ts';
 import { type FailureDraft, StepFailure } from '../failure-draft.ts';
 import type { StepOutcome } from '../outcome.ts';
 import { type Window, type WindowDecision, windowFrom, within } from '../temporal/within.ts';
@@ -13,7 +13,11 @@ import { idle } from './idle.ts';
 import type { RunningStep } from './step-context.ts';
 import { heldAt, sinceTime } from './within.ts';
 
-export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome | void> {
+/** @param earlierSignal set if the step has missed its limit, and goes on waiting */
+export async function runWait(
+  running: RunningStep<'wait'>,
+  earlierSignal?: StepSignal,
+): Promise<StepOutcome | void> {
   const { context, step, scope } = running;
   const { timeline } = context;
   const { until } = step;
@@ -21,7 +25,9 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
   if ('duration' in until) return timeline.sleepUntil(timeline.now + until.duration);
   if ('handle' in until) return waitForEnd(running, until.handle);
 
-  const { recording, decided } = context.signals.take(step, scope, sinceTime(running));
+  const signal = earlierSignal ?? context.signals.take(step, scope, sinceTime(running));
+  const { recording, decided } = signal;
+  let isKept = false;
   try {
     const { window, decision } = await decided;
     if (decision.kind === 'held') {
@@ -31,6 +37,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
       return { ...heldAt(running, decision.at), passed: { viewOf: () => world.copy() } };
     }
 
+    isKept = !step.orSkip && context.missedWait.keep(running, signal, runWait);
     return missed(
       msg`[did-not-happen] ${until.event.title} did not happen`,
       step,
@@ -39,7 +46,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
       { subject: recording.run.subject },
     );
   } finally {
-    recording.close();
+    if (!isKept) recording.close();
   }
 }
 

@@ -12,6 +12,7 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { abortedResult, threadDiedError } from '../../../core/runner/aborted-run.ts';
 import type { InteractiveClient } from '../../../core/runner/modes/interactive-client.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
 import { type Replay, replayOptions } from '../../../core/runner/replay/replay.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
@@ -56,6 +57,7 @@ export interface RunRequest {
   readonly signal?: AbortSignal;
   readonly onStep?: (step: StepResult) => void;
   readonly onProgress?: (timeMs: number, title: string) => void;
+  readonly onFailedCheck?: RunOptions['onFailedCheck'];
   readonly client?: InteractiveClient | undefined;
 }
 
@@ -174,6 +176,7 @@ export class RunPool {
         traceSecrets: request.traceSecrets,
         stops: client?.stops,
         reportsProgress: request.onProgress !== undefined,
+        reportsFailedCheck: request.onFailedCheck !== undefined,
       };
 
       const answer = (await group.threads.run(task, {
@@ -242,6 +245,7 @@ export class RunPool {
 function forward(message: RunMessage, request: RunRequest, port: MessagePort): void {
   if (message.kind === 'step') request.onStep?.(message.step);
   else if (message.kind === 'progress') request.onProgress?.(message.timeMs, message.title);
+  else if (message.kind === 'failed-check') request.onFailedCheck?.(message.result);
   else if (message.kind === 'event') request.client?.notify(message.event);
   else void request.client!.ask(message.place).then((reply) => port.postMessage(reply));
 }

@@ -15,6 +15,7 @@ import type {
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { RunOptions } from '../../../core/runner/options.ts';
+import type { LongerWaitEvidence } from '../../../core/runner/phases/longer-wait.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { saveBytecode } from '../../../core/workers/compiled.ts';
@@ -23,7 +24,15 @@ import { runScenario } from '../run.ts';
 
 export type PlainRunOptions = Omit<
   RunOptions,
-  'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'client' | 'mode'
+  | 'plugins'
+  | 'fenced'
+  | 'abort'
+  | 'interrupted'
+  | 'onStep'
+  | 'onProgress'
+  | 'onFailedCheck'
+  | 'client'
+  | 'mode'
 > & {
   readonly runner?: CustomRunner | undefined;
 };
@@ -48,17 +57,19 @@ export interface RunTask {
   readonly traceSecrets: ReadonlyMap<string, string> | undefined;
   readonly stops: Breakpoints | undefined;
   readonly reportsProgress: boolean;
+  readonly reportsFailedCheck: boolean;
 }
 
 export type RunMessage =
   | { readonly kind: 'step'; readonly step: StepResult }
   | { readonly kind: 'progress'; readonly timeMs: number; readonly title: string }
+  | { readonly kind: 'failed-check'; readonly result: ScenarioResult }
   | { readonly kind: 'ask'; readonly place: PauseState }
   | { readonly kind: 'event'; readonly event: InteractiveEvent };
 
 /** A run that crashed has collected nothing. */
 export interface RunOutput extends Omit<Collected, 'trace'> {
-  readonly result: ScenarioResult;
+  readonly result: ScenarioResult & LongerWaitEvidence;
   /** The trace in the format of `--trace`, if it was kept in memory instead of written. */
   readonly lines: readonly string[];
 }
@@ -98,6 +109,9 @@ export default async function runWorker(
       // Nobody follows the steps of a replay, and copying them to the main thread is not free.
       onStep: (step) => !task.options.replays && post({ kind: 'step', step }),
       onProgress: progressReporter(task, post),
+      ...(task.reportsFailedCheck && {
+        onFailedCheck: (result) => post({ kind: 'failed-check', result }),
+      }),
     });
     const lines = traceLines(scenario, await withoutSecrets(trace, task));
     if (traceFile === undefined) return { ...output, lines };

@@ -31,10 +31,11 @@ test('requests and queries stay intact while later ones are encoded', () => {
 
 test('results keep their causes, and that a lane has no next event', () => {
   const results = [
-    { lane: 1, next: 8, outbox: MESSAGES, trace: Uint8Array.of(1, 2), detail: '' },
+    { lane: 1, next: 8, fired: 300, outbox: MESSAGES, trace: Uint8Array.of(1, 2), detail: '' },
     {
       lane: 2,
       next: Number.POSITIVE_INFINITY,
+      fired: 0,
       outbox: [],
       trace: Uint8Array.of(),
       detail: 'stack',

@@ -3,8 +3,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FULL_WATCH } from '../../../../core/scenario/watch-profiles.ts';
-import type { ExperimentResult } from '../../../../core/timeline/watch/experiment.ts';
-import type { MadeExperiment } from '../../../../core/timeline/watch/experiment.ts';
+import type {
+  ExperimentResult,
+  MadeExperiment,
+} from '../../../../core/timeline/watch/experiment.ts';
 import { judgeWatches, type RecordedRun } from '../../../../core/timeline/watch/judge/judge.ts';
 import { NEVER } from '../../../../core/timeline/watch/record.ts';
 import { createNote } from '../../../support/notes.ts';
