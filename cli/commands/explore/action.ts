@@ -21,7 +21,6 @@ import {
   type ExploreResult,
   explore,
 } from '../../../features/explore/explore.ts';
-import { realJobs } from '../../../features/explore/real/capacity.ts';
 import { RealTrialRunner } from '../../../features/explore/real/runner.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
 import { isUsersPlugin } from '../../../features/explore/storm/role-use.ts';
@@ -29,6 +28,7 @@ import { MAX_STORMS_IN_FLIGHT } from '../../../features/explore/storm/storm-queu
 import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
 import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
+import { realJobs } from '../../../features/services/sharing/capacity.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 import { requireNoProblems, TrialRunner } from '../../../features/trials/runner.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';

@@ -19,11 +19,11 @@ import { commandsRunner } from '../../services/commands-runner.ts';
 import { completeFolder } from '../../services/folder/complete.ts';
 import { PAGE_FILE } from '../../services/folder/layout.ts';
 import { copySparseTree } from '../../services/folder/sparse-file.ts';
+import { Capacity } from '../../services/sharing/capacity.ts';
+import { startLoadMeter } from '../../services/sharing/machine-load.ts';
 import { type TrialOutput, TrialRunner } from '../../trials/runner.ts';
 import { auditNotes } from '../history-audit.ts';
-import { Capacity } from './capacity.ts';
 import { type Doubt, doubtAbout } from './doubt.ts';
-import { startLoadMeter } from './machine-load.ts';
 
 export interface RealEvidence {
   readonly doubt?: Doubt | undefined;

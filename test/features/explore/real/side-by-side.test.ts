@@ -2,9 +2,9 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { Capacity } from '../../../../features/explore/real/capacity.ts';
 import { SideBySide } from '../../../../features/explore/real/side-by-side.ts';
 import type { Trial } from '../../../../features/explore/trial.ts';
+import { Capacity } from '../../../../features/services/sharing/capacity.ts';
 
 const OUTCOMES = {
   passed: { result: { passed: true } },

@@ -1,9 +1,9 @@
 /** Which real clusters run side by side, and how many of them. */
 
 import { expect, test } from 'vitest';
-import { fitsBeside, realJobs } from '../../../../features/explore/real/capacity.ts';
-import { mayHaveOutsideState } from '../../../../features/explore/real/outside-state.ts';
 import { loadProject } from '../../../../features/import/load-project.ts';
+import { fitsBeside, realJobs } from '../../../../features/services/sharing/capacity.ts';
+import { mayHaveOutsideState } from '../../../../features/services/sharing/outside-state.ts';
 
 test('the processors, the load and the memory each limit the number of storms', () => {
   const usage = { cores: 0.33, memoryMb: 500, writesOutside: false };

@@ -1,7 +1,7 @@
 /** Measures what a run uses, by sampling Quorate and its descendants in `/proc`. Nothing else may run meanwhile. */
 
 import { constants, lstatSync, readdirSync, readlinkSync, statSync } from 'node:fs';
-import { readProc } from '../../services/keeper/process-tree.ts';
+import { readProc } from '../keeper/process-tree.ts';
 
 export interface Usage {
   /** The mean over the run. */
