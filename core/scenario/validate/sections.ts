@@ -36,8 +36,10 @@ export const NETWORK_OPTIONS = {
 
 export const DEFAULT_DISK_GB = 100;
 
+export const DEFAULT_FSYNC_US = 2_000;
+
 export const DISK_OPTIONS = {
-  fsync: t.duration({ about: 'how long an fsync takes', default: '2ms' }),
+  fsync: t.duration({ about: 'how long an fsync takes', default: `${DEFAULT_FSYNC_US / 1_000}ms` }),
   capacity: t.bytes({
     about: 'disk capacity of each host',
     default: `${DEFAULT_DISK_GB}GB`,

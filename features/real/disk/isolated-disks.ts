@@ -62,9 +62,10 @@ export class IsolatedDisks {
     cluster: Pick<ClusterModel, 'disk' | 'hosts'>,
     seed: number,
     spawnAsRoot: RootSpawner,
+    { hasQuickSetup = false } = {},
   ): Promise<IsolatedDisks> {
     const directory = realpathSync(createTempDirectory('disk').path);
-    const disks = new IsolatedDisks(directory, cluster, seed, spawnAsRoot);
+    const disks = new IsolatedDisks(directory, cluster, { seed, hasQuickSetup }, spawnAsRoot);
     const ready = new Promise<undefined>((resolve) => {
       disks.onReady = () => resolve(undefined);
     });
@@ -78,12 +79,12 @@ export class IsolatedDisks {
   private constructor(
     private readonly directory: string,
     { disk, hosts }: Pick<ClusterModel, 'disk' | 'hosts'>,
-    seed: number,
+    options: Pick<ServerSettings, 'seed' | 'hasQuickSetup'>,
     spawnAsRoot: RootSpawner,
   ) {
     this.hosts = hosts.map(({ name }) => name);
     const mounts = this.hosts.map((host) => ({ host, mountPoint: this.mountPointOf(host) }));
-    const settings: ServerSettings = { seed, disk, mounts, store: join(directory, 'store') };
+    const settings: ServerSettings = { ...options, disk, mounts, store: join(directory, 'store') };
     for (const path of [settings.store, ...mounts.map(({ mountPoint }) => mountPoint)])
       mkdirSync(path);
 
@@ -190,7 +191,7 @@ function killIfAlive(pid: number): void {
 
 function serverCommand(settings: ServerSettings): string[] {
   const script = fileURLToPath(compiledModule('features/real/disk/server.cjs'));
-  // Each mount blocks one thread of the pool. libuv's io_uring would instead poll the device before it is mounted.
+  // Each mount may block one thread of the pool. libuv's io_uring would instead poll the device before it is mounted.
   const variables = [`UV_THREADPOOL_SIZE=${settings.mounts.length + 1}`, 'UV_USE_IO_URING=0'];
 
   return [

@@ -11,6 +11,8 @@ export const FUSE_DEVICE = '/dev/fuse';
 export interface ServerSettings {
   readonly seed: number;
   readonly disk: ClusterModel['disk'];
+  /** Whether an fsync takes no time until the first action, which is normally the `settle` before the timeline. */
+  readonly hasQuickSetup: boolean;
   /** An empty directory for the contents of all files. */
   readonly store: string;
   readonly mounts: readonly { readonly host: string; readonly mountPoint: string }[];

@@ -10,6 +10,7 @@
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { PowerCut } from '../../../core/result/result.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
+import { DEFAULT_FSYNC_US } from '../../../core/scenario/validate/sections.ts';
 import type { DiskCommand } from '../../../core/simulator/host/outside/real-disk.ts';
 import type { FileTear } from '../../../core/simulator/host/records/torn-writes.ts';
 import { IsolatedDisks, type RootSpawner } from '../../real/disk/isolated-disks.ts';
@@ -44,8 +45,13 @@ export class MemberDisks {
     spawnAsRoot: RootSpawner,
   ): Promise<MemberDisks> {
     const disk = { fileSystem: 'ext4', ...cluster.disk } as const;
+    // All that the setup writes is written back before the timeline, so the time of its fsyncs tests nothing.
+    // But a scenario may set that time to test a slow start.
+    const hasQuickSetup = disk.writeBack !== 'never' && disk.fsync === DEFAULT_FSYNC_US;
     try {
-      const mounts = await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot);
+      const mounts = await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot, {
+        hasQuickSetup,
+      });
       return new MemberDisks(mounts, cluster, pace);
     } catch (error) {
       if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') throw error;

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 
-/** Well below the usual limit of 1024 descriptors. */
+/** For all stores of the process. Well below the usual limit of 1024 descriptors. */
 const MAX_OPEN_BLOBS = 512;
 
 /** A blob is a sparse file that is known by a number. One that was never written reads as zeros. */
@@ -20,7 +20,11 @@ export class BlobStore {
   private readonly descriptors = new Map<number, number>();
   private blobCount = 0;
 
-  constructor(private readonly directory: string) {}
+  /** @param storeCount how many stores the process has */
+  constructor(
+    private readonly directory: string,
+    private readonly storeCount = 1,
+  ) {}
 
   newBlob(): number {
     return ++this.blobCount;
@@ -54,7 +58,7 @@ export class BlobStore {
     if (known !== undefined) return known;
 
     const [oldest] = this.descriptors.keys();
-    if (this.descriptors.size >= MAX_OPEN_BLOBS) this.close(oldest!);
+    if (this.descriptors.size >= MAX_OPEN_BLOBS / this.storeCount) this.close(oldest!);
     const descriptor = openSync(this.pathOf(blob), constants.O_RDWR | constants.O_CREAT, 0o600);
     this.descriptors.set(blob, descriptor);
     return descriptor;

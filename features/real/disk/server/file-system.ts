@@ -42,6 +42,8 @@ const MAX_FILE_BYTES = 2 ** 43;
 type Reply = Uint8Array | undefined;
 
 export class FileSystem {
+  /** How many writes of mapped pages the kernel has sent. */
+  mappedWriteCount = 0;
   private readonly openFiles = new OpenFiles();
   /** By handle: the entries of an open directory, as they were when it was read from its start. */
   private readonly listings = new Map<number, [string, Inode][]>();
@@ -109,7 +111,7 @@ export class FileSystem {
         return void this.forgetAll(request);
 
       case OPCODE.lookup:
-        return handOut(disk.names.lookUp(placeAt(0)));
+        return handOut(disk.names.find(placeAt(0)));
       case OPCODE.getattr:
         return attributesReply(inode);
       case OPCODE.setattr:
@@ -249,6 +251,7 @@ export class FileSystem {
 
     // The kernel would take a short write of mapped pages for a whole one. It keeps the pages after an error too.
     const isMapped = (request.u32(20) & FROM_PAGE_CACHE) !== 0;
+    if (isMapped) this.mappedWriteCount++;
     if (isMapped && !this.disk.hasRoomFor(inode, { start: offset, end: offset + length })) {
       inode.isCacheStale = true;
       throw new CallError('ENOSPC');
@@ -319,8 +322,8 @@ export class FileSystem {
 }
 
 /** The kernel counts each entry that it gets, until it forgets the inode. */
-function handOut(inode: Inode): Buffer {
-  inode.lookups++;
+function handOut(inode: Inode | undefined): Buffer {
+  if (inode) inode.lookups++;
   return entryReply(inode);
 }
 

@@ -1,7 +1,7 @@
 /** One FUSE mount and the connection to the kernel. When this process ends, the kernel fails all calls that are left. */
 
 import { spawn } from 'node:child_process';
-import { openSync, read, writev, writevSync } from 'node:fs';
+import { openSync, read, readSync, writev, writevSync } from 'node:fs';
 import { constants } from 'node:os';
 import { waitForExitError } from '../../machine/exit-error.ts';
 import { FUSE_DEVICE } from '../protocol.ts';
@@ -15,18 +15,24 @@ const HEADER_ROOM_BYTES = 4_096;
 const TRANSIENT_ERRORS: readonly unknown[] = ['ENOENT', 'EINTR', 'EAGAIN'];
 const MOUNT_POLL_MS = 2;
 
+export interface RequestHandler {
+  handle(request: FuseRequest): void;
+  /** Whether a timer or a promise is pending. Otherwise the thread blocks until the next request. */
+  readonly needsEventLoop: boolean;
+}
+
 export class FuseChannel {
   private readonly descriptor = openSync(FUSE_DEVICE, 'r+');
   private readonly buffer = Buffer.alloc(MAX_WRITE_BYTES + HEADER_ROOM_BYTES);
   private isMounted = false;
 
   /** Requests are served from the start, in case `mount` itself looks at the result. */
-  async mount(mountPoint: string, onRequest: (request: FuseRequest) => void): Promise<void> {
+  async mount(mountPoint: string, handler: RequestHandler): Promise<void> {
     const options = ['--internal-only', '--no-canonicalize', '--no-mtab', '-o', MOUNT_OPTIONS];
     const mounting = spawn('mount', [...options, '-t', 'fuse', 'quorate', mountPoint], {
       stdio: ['ignore', 'ignore', 'pipe', this.descriptor],
     });
-    this.serve(onRequest);
+    this.serve(handler);
 
     const why = await waitForExitError(mounting);
     if (why !== undefined) throw new Error(why);
@@ -54,18 +60,32 @@ export class FuseChannel {
     );
   }
 
-  /** Each read blocks a thread of Node's pool until the kernel has a request. */
-  private serve(onRequest: (request: FuseRequest) => void): void {
+  /** Waits for a request in a thread of Node's pool, which leaves the event loop free. */
+  private serve(handler: RequestHandler): void {
     const { descriptor, buffer } = this;
     const wasMounted = this.isMounted;
     read(descriptor, buffer, 0, buffer.length, null, (error, length) => {
       if (error?.code === 'EPERM' && !wasMounted)
-        return void setTimeout(() => this.serve(onRequest), MOUNT_POLL_MS);
+        return void setTimeout(() => this.serve(handler), MOUNT_POLL_MS);
       if (error && !TRANSIENT_ERRORS.includes(error.code)) throw error;
 
-      if (!error) onRequest(new FuseRequest(buffer.subarray(0, length)));
-      this.serve(onRequest);
+      if (!error) handler.handle(new FuseRequest(buffer.subarray(0, length)));
+      while (this.isMounted && !handler.needsEventLoop) this.serveBlocking(handler);
+      this.serve(handler);
     });
+  }
+
+  /** Takes half the processor time, since the request need not pass between threads. */
+  private serveBlocking(handler: RequestHandler): void {
+    const { descriptor, buffer } = this;
+    let length: number;
+    try {
+      length = readSync(descriptor, buffer, 0, buffer.length, null);
+    } catch (error) {
+      if (TRANSIENT_ERRORS.includes((error as NodeJS.ErrnoException).code)) return;
+      throw error;
+    }
+    handler.handle(new FuseRequest(buffer.subarray(0, length)));
   }
 
   private send(unique: bigint, status: number, body: Uint8Array): void {

@@ -46,6 +46,7 @@ const VERSION = { major: 7, minor: 31 };
 const FEATURES = { asyncRead: 1 << 0, bigWrites: 1 << 5 };
 const KEEP_CACHE = 1 << 1;
 const REQUEST_HEADER_BYTES = 40;
+const ATTRIBUTES_BYTES = 88;
 const BLOCK_BYTES = 4_096;
 const SECTOR_BYTES = 512;
 const NS_PER_SECOND = 1_000_000_000n;
@@ -92,16 +93,30 @@ function struct(
   size: number,
   { u32 = {}, u64 = {} }: { u32?: Record<number, number>; u64?: Record<number, number | bigint> },
 ): Buffer {
-  const bytes = Buffer.allocUnsafe(size).fill(0);
+  const bytes = zeros(size);
   for (const offset in u32) bytes.writeUInt32LE(u32[offset]! >>> 0, Number(offset));
   for (const offset in u64)
     bytes.writeBigUInt64LE(BigInt.asUintN(64, BigInt(u64[offset]!)), Number(offset));
   return bytes;
 }
 
+/** The frequent replies are written field by field, which takes a fraction of the time of `struct`. */
+function zeros(size: number): Buffer {
+  return Buffer.allocUnsafe(size).fill(0);
+}
+
+function writeU64(bytes: Buffer, value: number, offset: number): void {
+  bytes.writeUInt32LE(value % 2 ** 32, offset);
+  bytes.writeUInt32LE(Math.floor(value / 2 ** 32), offset + 4);
+}
+
 /** @param status zero, a negative error number, or the code of a notification */
 export function replyHeader(unique: bigint, status: number, bodyBytes: number): Buffer {
-  return struct(16, { u32: { 0: 16 + bodyBytes, 4: status }, u64: { 8: unique } });
+  const header = Buffer.allocUnsafe(16);
+  header.writeUInt32LE(16 + bodyBytes, 0);
+  header.writeInt32LE(status, 4);
+  header.writeBigUInt64LE(unique, 8);
+  return header;
 }
 
 export function initReply(maxReadaheadBytes: number): Buffer {
@@ -118,53 +133,60 @@ export function initReply(maxReadaheadBytes: number): Buffer {
 }
 
 /** Owner and group are zero: the user who runs Quorate is root of the namespace, and no other user exists there. */
-function attributesOf(inode: Inode): Buffer {
-  const accessed = splitTime(inode.accessedNs);
-  const modified = splitTime(inode.modifiedNs);
-  const changed = splitTime(inode.changedNs);
-  const sectors = Math.ceil(inode.allocatedBytes / SECTOR_BYTES);
-
-  return struct(88, {
-    u64: {
-      0: inode.id,
-      8: inode.size,
-      16: sectors,
-      24: accessed.seconds,
-      32: modified.seconds,
-      40: changed.seconds,
-    },
-    u32: {
-      48: accessed.nanos,
-      52: modified.nanos,
-      56: changed.nanos,
-      60: inode.mode,
-      64: inode.linkCount,
-      80: BLOCK_BYTES,
-    },
-  });
+function writeAttributes(bytes: Buffer, inode: Inode, start: number): void {
+  writeU64(bytes, inode.id, start);
+  writeU64(bytes, inode.size, start + 8);
+  writeU64(bytes, Math.ceil(inode.allocatedBytes / SECTOR_BYTES), start + 16);
+  writeTime(bytes, inode.accessedNs, start + 24, start + 48);
+  writeTime(bytes, inode.modifiedNs, start + 32, start + 52);
+  writeTime(bytes, inode.changedNs, start + 40, start + 56);
+  bytes.writeUInt32LE(inode.mode >>> 0, start + 60);
+  bytes.writeUInt32LE(inode.linkCount, start + 64);
+  bytes.writeUInt32LE(BLOCK_BYTES, start + 80);
 }
 
 /** The nanoseconds are positive even before 1970. */
-function splitTime(timeNs: bigint): { seconds: bigint; nanos: number } {
+function writeTime(
+  bytes: Buffer,
+  timeNs: bigint,
+  secondsOffset: number,
+  nanosOffset: number,
+): void {
   const nanos = ((timeNs % NS_PER_SECOND) + NS_PER_SECOND) % NS_PER_SECOND;
-  return { seconds: (timeNs - nanos) / NS_PER_SECOND, nanos: Number(nanos) };
+  bytes.writeBigInt64LE((timeNs - nanos) / NS_PER_SECOND, secondsOffset);
+  bytes.writeUInt32LE(Number(nanos), nanosOffset);
 }
 
 export function attributesReply(inode: Inode): Buffer {
-  return Buffer.concat([struct(16, { u64: { 0: VALID_SECONDS } }), attributesOf(inode)]);
+  const bytes = zeros(16 + ATTRIBUTES_BYTES);
+  writeU64(bytes, VALID_SECONDS, 0);
+  writeAttributes(bytes, inode, 16);
+  return bytes;
 }
 
-export function entryReply(inode: Inode): Buffer {
-  const entry = struct(40, { u64: { 0: inode.id, 16: VALID_SECONDS, 24: VALID_SECONDS } });
-  return Buffer.concat([entry, attributesOf(inode)]);
+/** Without an inode, it says that the name does not exist. Unlike ENOENT, the kernel caches that. */
+export function entryReply(inode: Inode | undefined): Buffer {
+  const bytes = zeros(40 + ATTRIBUTES_BYTES);
+  writeU64(bytes, VALID_SECONDS, 16);
+  if (!inode) return bytes;
+
+  writeU64(bytes, inode.id, 0);
+  writeU64(bytes, VALID_SECONDS, 24);
+  writeAttributes(bytes, inode, 40);
+  return bytes;
 }
 
 export function openReply(handle: number, keepsCache: boolean): Buffer {
-  return struct(16, { u64: { 0: handle }, u32: { 8: keepsCache ? KEEP_CACHE : 0 } });
+  const bytes = zeros(16);
+  writeU64(bytes, handle, 0);
+  bytes.writeUInt32LE(keepsCache ? KEEP_CACHE : 0, 8);
+  return bytes;
 }
 
 export function writeReply(writtenBytes: number): Buffer {
-  return struct(8, { u32: { 0: writtenBytes } });
+  const bytes = zeros(8);
+  bytes.writeUInt32LE(writtenBytes, 0);
+  return bytes;
 }
 
 export function statfsReply(totalBytes: number, freeBytes: number): Buffer {

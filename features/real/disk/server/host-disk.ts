@@ -38,6 +38,8 @@ export class HostDisk {
   readonly queue: SyncQueue;
   /** Called at the next write, once. */
   onNextWrite: (() => void) | undefined;
+  /** While set, an fsync takes no time. */
+  isQuick = false;
   /** Every file with unsynced data is among them. */
   private readonly dirtyFiles = new Set<StoredFile>();
   private readonly losses: RandomStream;
@@ -58,6 +60,8 @@ export class HostDisk {
     const { seed, disk } = settings;
     const durations = new RandomStream(seed, `${host}/disk/fsync`);
     this.queue = new SyncQueue(this.faults, () => {
+      if (this.isQuick) return 0;
+
       const isInstantButSlow = disk.fsync === 0 && this.faults.has('slow');
       return this.faults.drawOperationUs(
         isInstantButSlow ? SLOWED_FSYNC_US : disk.fsync,

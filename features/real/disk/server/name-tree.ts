@@ -29,9 +29,13 @@ export class NameTree {
     return this.inodes.get(id)!;
   }
 
-  lookUp({ directory, name }: Place): Inode {
+  find({ directory, name }: Place): Inode | undefined {
     if (name.length > MAX_NAME_BYTES) throw new CallError('ENAMETOOLONG');
-    const inode = directory.entries!.get(name);
+    return directory.entries!.get(name);
+  }
+
+  lookUp(place: Place): Inode {
+    const inode = this.find(place);
     if (!inode) throw new CallError('ENOENT');
     return inode;
   }

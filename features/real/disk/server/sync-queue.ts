@@ -45,6 +45,11 @@ export class SyncQueue {
     return this.haltTimer !== undefined;
   }
 
+  /** Whether nothing waits for a timer. */
+  get isIdle(): boolean {
+    return this.calls.length === 0 && !this.isHalted;
+  }
+
   add(call: WaitingCall): void {
     this.calls.push(call);
     this.advance();

@@ -2,7 +2,14 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statfsSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  statfsSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
@@ -114,6 +121,15 @@ describe.skipIf(lacksDisks)('after a power failure', () => {
     expect(readdirSync(root)).toEqual(names);
   });
 
+  test('a removed name returns, although the kernel has cached its absence', async () => {
+    const { root, cut } = await mountDisk({ fileSystem: 'ext4' });
+    python(root, 'os.fsync(create()); os.remove("f")');
+    expect(existsSync(join(root, 'f'))).toBe(false);
+
+    await cut();
+    expect(existsSync(join(root, 'f'))).toBe(true);
+  });
+
   test('the death of a process in a power failure does not start `auto_da_alloc`', async () => {
     const { root, perform } = await mountDisk({ fileSystem: 'ext4' });
     const script = 'f = create(); os.ftruncate(f, 0); os.write(f, b"a" * 9000); print(); input()';
@@ -158,14 +174,15 @@ describe.skipIf(lacksDisks)('after a power failure', () => {
 
   test('`settle` has written back the mapped pages of a running process', async () => {
     const { root, perform, cut } = await mountDisk();
-    const child = spawn('python3', ['-uc', `${PRELUDE}${MAPPED}; print(); input()`, root]);
+    const script = 'f = create(); os.ftruncate(f, 2**23); m = mmap.mmap(f, 0); m[:] = b"n" * 2**23';
+    const child = spawn('python3', ['-uc', `${PRELUDE}${script}; print(); input()`, root]);
     await once(child.stdout, 'data');
 
     await perform({ verb: 'settle' });
     child.kill('SIGKILL');
     await cut();
 
-    expect(textIn(root)).toBe('new');
+    expect(textIn(root).replaceAll('\0', '').length).toBe(2 ** 23);
   });
 
   test('data of the age for write-back survive', async () => {
@@ -268,7 +285,7 @@ print(len(os.listdir()), os.read(os.open("0", os.O_RDONLY | os.O_DIRECT), 512))`
 
     python(root, 'os.unlink("f")');
     await vi.waitFor(() => expect(statfsSync(root).bfree).toBe(100), PATIENTLY);
-    expect(readdirSync(join(dirname(disks.mountPointOf('h')), 'store'))).toEqual([]);
+    expect(readdirSync(join(dirname(disks.mountPointOf('h')), 'store', 'h'))).toEqual([]);
   });
 
   test('an unsupported call gets a note', async () => {
