@@ -2,14 +2,18 @@
 
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
+import { withoutTraps } from '../../core/workers/traps.ts';
+import { cgroupThrottledUs } from '../run/pool/machine-resources.ts';
 import type { RealTimeClock } from '../serve/real-time.ts';
 import { StallMeter } from './stalls/meter.ts';
+import { ThrottleMeter } from './stalls/throttling.ts';
 
 /** The inputs of one window are traced together. Spreading those of a flood over many windows keeps memory flat. */
 const FLOOD_SPACING_US = 50;
 
 export class ProcessPacer implements Pacer {
   readonly meter: StallMeter;
+  readonly throttling: ThrottleMeter;
   private readonly tasks: { readonly work: () => Promise<void>; readonly allowanceUs: number }[] =
     [];
   /**
@@ -24,6 +28,7 @@ export class ProcessPacer implements Pacer {
 
   constructor(private readonly clock: RealTimeClock) {
     this.meter = new StallMeter(clock);
+    this.throttling = new ThrottleMeter(clock, () => withoutTraps(cgroupThrottledUs));
   }
 
   get horizon(): number {
@@ -64,6 +69,7 @@ export class ProcessPacer implements Pacer {
 
     const pause = this.clock.due(next);
     this.meter.sample(next);
+    this.throttling.sample();
     return pause;
   }
 }

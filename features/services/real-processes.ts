@@ -76,7 +76,7 @@ export class RealProcesses {
   ) {
     this.clock = new RealTimeClock(inputSource);
     this.pace = new ProcessPacer(this.clock);
-    this.stalls = new StallJudge(this.pace.meter);
+    this.stalls = new StallJudge(this.pace.meter, this.pace.throttling);
     this.gateway = new Gateway((input) => this.clock.push(input), cluster.hosts);
     this.gateway.onProcessRequest = (request, nowUs) => this.onRequest(request, nowUs);
     this.clock.onPause = () => this.gateway.flush();

@@ -19,6 +19,8 @@ declare module '../../base/observation.ts' {
       isNoise: boolean;
       /** The run has shown nothing that a repetition could hide. */
       isRepeatable: boolean;
+      /** A CPU quota has caused it. */
+      isThrottled: boolean;
       /** A process that has printed enough to explain the stall. */
       noisyProcess: { program: string; host: string } | undefined;
     };
@@ -48,6 +50,8 @@ const EFFECTS: Readonly<Record<StallEffect, Text>> = {
   'late-fault': LATE_FAULT,
   failure: msg`[stall-caused-failure] It may be why the run failed.`,
 };
+const SLOWED = msg`[stall-slowed] The service may have met the lower bound only because it was slowed down.`;
+const THROTTLED = msg`[stall-throttled] A CPU quota has throttled the run. Raise the CPU limit of its container.`;
 
 export const machineTooSlow: Rule = {
   code: 'check/machine-too-slow',
@@ -55,17 +59,21 @@ export const machineTooSlow: Rule = {
   message: 'this machine stalled for at least {lag}, which may have changed the verdict',
   hint: 'Repeat the run. `--retry-stalled N` does that up to N times.',
   judge: {
-    'step-stalled'({ effect, lag, isNoise, isRepeatable, noisyProcess: noisy }) {
+    'step-stalled'({ effect, lag, isNoise, isRepeatable, isThrottled, noisyProcess: noisy }) {
       const remedy = isRepeatable
         ? msg`[stall-retry] Repeat the run. \`--retry-stalled N\` does that up to N times.`
         : msg`[stall-read-failure] Read the failure before you repeat the run, since it may be a rare defect. For that reason, \`--retry-stalled\` does not repeat it.`;
-      const cause =
-        noisy &&
-        msg`[noisy-process] ${noisy.program} on ${noisy.host} printed a lot, which may be the cause. Lower its log level.`;
+      const cause = isThrottled
+        ? THROTTLED
+        : noisy &&
+          msg`[noisy-process] ${noisy.program} on ${noisy.host} printed a lot, which may be the cause. Lower its log level.`;
 
       return {
         facts: { lag },
-        hint: joinTexts([EFFECTS[effect], cause ?? remedy], ' '),
+        hint: joinTexts(
+          [isThrottled && effect === 'hidden' ? SLOWED : EFFECTS[effect], cause ?? remedy],
+          ' ',
+        ),
         isMinor: isNoise,
         mayCauseFailure: effect === 'failure' && isRepeatable && !isNoise,
       };
@@ -80,6 +88,7 @@ export function examples(): Example[] {
     lag: '2 s',
     isNoise: false,
     isRepeatable: true,
+    isThrottled: false,
     noisyProcess: undefined,
   } as const;
   return [
@@ -97,6 +106,11 @@ export function examples(): Example[] {
       shows: 'a process floods its log',
       observation: { ...stall, noisyProcess: { program: 'etcd', host: 'm1' } },
       gives: { says: 'etcd on m1 printed a lot' },
+    },
+    {
+      shows: 'a container has a CPU quota',
+      observation: { ...stall, effect: 'failure', isThrottled: true },
+      gives: { says: 'It may be why the run failed. A CPU quota' },
     },
     {
       shows: 'little lag only informs',

@@ -36,6 +36,22 @@ export function cgroupMemoryBytes(read: FileReader): number {
   return Math.min(...files.map((path) => Number(read(path)) || Infinity));
 }
 
+/** Returns for how long CPU quotas have stopped this process's group and those above it, in cgroups v1 and v2. */
+export function cgroupThrottledUs(read: FileReader = readIfPresent): number {
+  const memberships = read('/proc/self/cgroup');
+  const groups = [
+    ...groupDirectories(memberships, 'cpu', `${CGROUP_ROOT}/cpu`),
+    ...groupDirectories(memberships, '', CGROUP_ROOT),
+  ];
+
+  return groups.reduce((totalUs, group) => {
+    const statistics = read(`${group}/cpu.stat`);
+    const [, microseconds = 0] = /^throttled_usec (\d+)/m.exec(statistics) ?? [];
+    const [, nanoseconds = 0] = /^throttled_time (\d+)/m.exec(statistics) ?? [];
+    return totalUs + Number(microseconds) + Number(nanoseconds) / 1_000;
+  }, 0);
+}
+
 /**
  * Lists the directories of this process's group and of all groups above it, whose limits apply too. A container
  * may have only the topmost, since its own group is mounted there.

@@ -30,19 +30,36 @@ export interface Exposure {
 
 export interface StallDoubt extends Exposure {
   readonly stalledUs: number;
+  /** Whether a CPU quota is the cause. */
+  readonly isThrottled: boolean;
 }
 
+/** @param throttled the periods in which a CPU quota has slowed the members down */
 export function doubtsAmong(
   exposures: readonly Exposure[],
   stalls: readonly Stall[],
+  throttled: readonly Stall[],
 ): StallDoubt[] {
   return exposures.flatMap((exposure) => {
     const { effect, periods, marginUs = 0 } = exposure;
-    const charged = stalls.filter((stall) => periods.some((period) => overlaps(stall, period)));
+    const isCharged = (stall: Stall) => periods.some((period) => overlaps(stall, period));
 
-    const stalledUs = total(charged, EFFECTS_OF_LAG.includes(effect) ? 'lagUs' : 'durationUs');
-    return stalledUs >= NOISE_US && stalledUs > marginUs ? { ...exposure, stalledUs } : [];
+    const field = EFFECTS_OF_LAG.includes(effect) ? 'lagUs' : 'durationUs';
+    const lateUs = total(stalls.filter(isCharged), field);
+    const throttledUs = dependsOnSpeed(exposure)
+      ? total(throttled.filter(isCharged), 'durationUs')
+      : 0;
+
+    // Both meters may have seen the same stall.
+    const stalledUs = Math.max(lateUs, throttledUs);
+    const isInDoubt = stalledUs >= NOISE_US && stalledUs > marginUs;
+    return isInDoubt ? { ...exposure, stalledUs, isThrottled: throttledUs > lateUs } : [];
   });
+}
+
+/** Slow members can fail a run, or meet a lower bound. The stops of a quota are too short to hide a violation. */
+function dependsOnSpeed({ effect, marginUs }: Exposure): boolean {
+  return effect === 'failure' || (effect === 'hidden' && marginUs !== undefined);
 }
 
 export function total(stalls: readonly Stall[], field: 'lagUs' | 'durationUs'): number {

@@ -14,6 +14,7 @@ import { exposuresOfFaults } from './faults.ts';
 import type { Stall, StallMeter } from './meter.ts';
 import { exposuresOfPasses } from './passed.ts';
 import { StepTimes } from './step-times.ts';
+import type { ThrottleMeter } from './throttling.ts';
 
 interface EndedRun {
   readonly result: ScenarioResult;
@@ -35,8 +36,12 @@ export class StallJudge {
   private run: { readonly timelineRun: TimelineRun; readonly times: StepTimes } | undefined;
   /** Those of the timeline. No limit depends on the members' start, or on the watch after the final checks. */
   private stalls: readonly Stall[] = [];
+  private throttled: readonly Stall[] = [];
 
-  constructor(private readonly meter: StallMeter) {}
+  constructor(
+    private readonly meter: StallMeter,
+    private readonly throttling: ThrottleMeter,
+  ) {}
 
   attach(timelineRun: TimelineRun): StepTimes {
     this.run = { timelineRun, times: new StepTimes(timelineRun) };
@@ -45,19 +50,29 @@ export class StallJudge {
 
   beginTimeline(): void {
     this.stalls = this.meter.startNewList();
+    this.throttled = this.throttling.startNewList();
   }
 
   endTimeline(): void {
     this.meter.startNewList();
+    this.throttling.startNewList();
   }
 
   get lagMs(): number {
     return Math.round(total(this.stalls, 'lagUs') / 1_000);
   }
 
+  hasFailedByTiming(result: ScenarioResult): boolean {
+    const { failure } = result;
+    if (!failure || !this.run) return false;
+    return isMatterOfTime(result, failedStepOf(failure, this.run.times.read().steps));
+  }
+
   judge({ result, faults, noisySource }: EndedRun): StallVerdict {
-    const { run, stalls } = this;
-    if (!run || stalls.length === 0 || result.interrupted) return NO_DOUBT;
+    // A failure ends the run before `endTimeline`.
+    this.throttling.closeWindow();
+    const { run, stalls, throttled } = this;
+    if (!run || stalls.length + throttled.length === 0 || result.interrupted) return NO_DOUBT;
 
     // A stall can also cause the failure that `fails` expects, and so make the run pass.
     const failure = result.failure ?? result.expectedFailure;
@@ -73,21 +88,25 @@ export class StallJudge {
       ...(result.passed ? exposuresOfPasses(times.steps, run.timelineRun) : []),
       ...exposuresOfFaults(faults, times),
     ];
-    const doubts = doubtsAmong(exposures, stalls);
+    const doubts = doubtsAmong(exposures, stalls, throttled);
     if (doubts.length === 0) return NO_DOUBT;
 
     // That some fault was longer is no reason to discard a missed deadline.
     const mayHaveCausedFailure = doubts.some(({ effect }) => effect === 'failure');
     const isRepeatable =
       result.passed || (mayHaveCausedFailure && isMatterOfTime(result, failedStep));
-    const stall = {
-      isNoise: total(stalls, 'lagUs') < NOISE_US,
-      isRepeatable,
-      noisyProcess: noisySource,
-    };
-    const notes = doubts.flatMap(({ subject, effect, stalledUs }) =>
+    const hasLittleLag = total(stalls, 'lagUs') < NOISE_US;
+    const notes = doubts.flatMap(({ subject, effect, stalledUs, isThrottled }) =>
       notesOn(
-        { kind: 'step-stalled', ...stall, effect, lag: humanDuration(stalledUs / 1_000) },
+        {
+          kind: 'step-stalled',
+          effect,
+          lag: humanDuration(stalledUs / 1_000),
+          isNoise: hasLittleLag && !isThrottled,
+          isRepeatable,
+          isThrottled,
+          noisyProcess: noisySource,
+        },
         subject,
         run.timelineRun.scenario,
       ),

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { cgroupMemoryBytes } from '../../../../features/run/pool/machine-resources.ts';
+import {
+  cgroupMemoryBytes,
+  cgroupThrottledUs,
+} from '../../../../features/run/pool/machine-resources.ts';
 
 const GIB = 2 ** 30;
 const V1 = '5:cpuset:/other\n4:memory:/docker/1a\n3:cpu,cpuacct:/docker/1a\n0::/\n';
@@ -35,4 +38,19 @@ test.each<[string, string, Record<string, string | number>, number]>([
       ? memberships
       : `${files[path.replace('/sys/fs/cgroup/', '')] ?? ''}\n`;
   expect(cgroupMemoryBytes(read)).toBe(bytes);
+});
+
+test.each<[string, string, Record<string, string>, number]>([
+  ['a system without cgroups', '', {}, 0],
+  [
+    'a v2 task whose job has the quota',
+    '0::/job/task\n',
+    { 'job/cpu.stat': 'nr_throttled 3\nthrottled_usec 70\n' },
+    70,
+  ],
+  ['a v1 container', V1, { 'cpu/cpu.stat': 'nr_throttled 3\nthrottled_time 70000\n' }, 70],
+])('the throttled time of %s', (_, memberships, files, throttledUs) => {
+  const read = (path: string) =>
+    path === '/proc/self/cgroup' ? memberships : (files[path.replace('/sys/fs/cgroup/', '')] ?? '');
+  expect(cgroupThrottledUs(read)).toBe(throttledUs);
 });

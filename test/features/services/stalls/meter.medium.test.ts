@@ -2,6 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { StallMeter } from '../../../../features/services/stalls/meter.ts';
+import { ThrottleMeter } from '../../../../features/services/stalls/throttling.ts';
 
 const MS = 1_000;
 
@@ -76,4 +77,20 @@ test('work that exceeds its allowance is a stall', async () => {
   await meter.duringOwnWork(0, async () => pass(0, 150), 50 * MS);
   sample();
   expect(stalls).toMatchObject([{ lagUs: 100 * MS }]);
+});
+
+test('a quota counts once it takes more than a fifth of the time, and never for more than all of it', () => {
+  let [nowUs, throttledUs] = [0, 9_000 * MS];
+  const meter = new ThrottleMeter({ wall: () => nowUs }, () => throttledUs);
+  const periods = meter.startNewList();
+
+  for (const throttledMs of [50, 400, 0, 2_000]) {
+    nowUs += 500 * MS;
+    throttledUs += throttledMs * MS;
+    meter.sample();
+  }
+  expect(periods.map(({ fromUs, durationUs }) => [fromUs / MS, durationUs / MS])).toEqual([
+    [500, 400],
+    [1_500, 500],
+  ]);
 });
