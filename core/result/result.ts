@@ -39,6 +39,8 @@ export interface ScenarioResult {
     readonly lagMs: number;
     /** Set if a stall could have changed the verdict, and the run has shown nothing that a repetition could hide. */
     readonly isRepeatable?: boolean;
+    /** Set if the run has failed only because something took too long, or came too early. */
+    readonly hasFailedByTiming?: boolean;
     /** As they were at the failure, or else at the end. May be absent if the run passed. */
     readonly members?: readonly MemberResult[];
     /** Absent if no process started, and in reports up to 0.1.8. */

@@ -47,14 +47,17 @@ export function observeUnusableClients({ timeline, scenario, view, observe }: Ti
 
 /**
  * Keeps the run going for `SHORT_WATCH_US` after the last member start, so that a crash soon after a restart is
- * noticed.
+ * noticed. Returns whether that time lies ahead.
  */
 export function watchRestartedMembers(
-  { scenario, runWatch }: TimelineRun,
+  { scenario, runWatch, timeline }: TimelineRun,
   lastStartUs: number,
-): void {
-  if (scenario.watchProfile?.hasShortWatch && !isWaivedEverywhere(scenario, memberExited.code))
-    runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
+): boolean {
+  if (!scenario.watchProfile?.hasShortWatch || isWaivedEverywhere(scenario, memberExited.code))
+    return false;
+
+  runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
+  return timeline.now < lastStartUs + SHORT_WATCH_US;
 }
 
 /**

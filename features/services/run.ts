@@ -92,7 +92,11 @@ export async function runWithCommands(
       {
         ...options,
         executor: 'inline',
-        mode: servicesMode(processes, members, keptOutput, optionalSteps),
+        mode: servicesMode(processes, members, {
+          kept: keptOutput,
+          optionalSteps,
+          onWatch: options.onWatch,
+        }),
       },
     );
 
@@ -117,6 +121,7 @@ export async function runWithCommands(
     const realProcesses = {
       lagMs: stalls.lagMs,
       ...(stalled.isRepeatable && { isRepeatable: true }),
+      ...(stalls.hasFailedByTiming(result) && { hasFailedByTiming: true }),
       clock: processes.wallClock,
       commands: processes.commands.all,
       ...(versions.length > 0 && { versions }),

@@ -8,6 +8,7 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
 import { withoutTraps } from '../../core/workers/traps.ts';
 import { observeIdleDiskFaults } from './disk/idle-faults.ts';
 import { findOutsideFiles, type OutsideFile } from './disk/outside-files.ts';
@@ -30,11 +31,16 @@ const COMMAND_GRACE_US = 5_000_000;
  */
 const MAX_FILES_AT_POWER_CUT = 2_000;
 
+interface ModeOptions {
+  readonly kept: KeptOutput | undefined;
+  readonly optionalSteps: readonly string[] | undefined;
+  readonly onWatch: RunOptions['onWatch'];
+}
+
 export function servicesMode(
   processes: RealProcesses,
   members: MemberStates,
-  kept?: KeptOutput,
-  optionalSteps: readonly string[] = [],
+  { kept, optionalSteps = [], onWatch }: ModeOptions,
 ): RunMode {
   const { gateway, pace, stalls } = processes;
   return {
@@ -120,8 +126,13 @@ export function servicesMode(
           withoutTraps(observeFilesOutsideDisk);
           if (processes.disks) observeIdleDiskFaults(processes.disks, timelineRun);
           await starts.afterFinalChecks?.();
-          if (members.lastStartUs > setupEndUs)
+
+          const hasRestartedMember =
+            members.lastStartUs > setupEndUs &&
             watchRestartedMembers(timelineRun, members.lastStartUs);
+          const { runWatch } = timelineRun;
+          if (runWatch?.needsOvertime)
+            onWatch?.({ check: runWatch.unfinishedCheck?.title, hasRestartedMember });
         },
       };
     },

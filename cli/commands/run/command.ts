@@ -104,7 +104,7 @@ export const addRun: AddCommand = (program, lazy) =>
     .addOption(
       optionWithEnv(
         '-j, --jobs <n>',
-        'how many scenarios to run in parallel (default: one per core; fewer with host threads or limited memory)',
+        'how many scenarios to run in parallel (default: one per core; fewer with host threads or limited memory; up to 8 with real processes, as the load allows)',
         readJobs,
       ),
     )

@@ -13,6 +13,8 @@ const DEFAULT_COLUMNS = 80;
 interface ActiveRun {
   readonly startedAt: number;
   text: string;
+  /** Replaces `text` once the run only waits. */
+  wait?: string;
 }
 
 interface Output extends Pick<NodeJS.WriteStream, 'isTTY' | 'columns'> {
@@ -34,7 +36,8 @@ export class ProgressLine {
   private readonly active = new Map<PlannedRun, ActiveRun>();
   private timer: NodeJS.Timeout | undefined;
   private count = 1;
-  private ended = 0;
+  /** A run that is repeated counts once. */
+  private readonly ended = new Set<PlannedRun>();
   private shown = false;
   /** Other output has left the cursor within a line, as the reporter `dot` does. */
   private isLineTaken = false;
@@ -55,6 +58,7 @@ export class ProgressLine {
   }
 
   begin(run: PlannedRun): void {
+    this.ended.delete(run);
     this.active.set(run, { startedAt: performance.now(), text: run.scenario.name });
     this.timer ??= setInterval(() => this.show(), EVERY_MS).unref();
   }
@@ -64,9 +68,14 @@ export class ProgressLine {
     if (entry) entry.text = `${humanDuration(timeMs)} virtual   ${title}   (${titleOf(run)})`;
   }
 
+  explainWait(run: PlannedRun, text: string): void {
+    const entry = this.active.get(run);
+    if (entry) entry.wait = `${text}   (${titleOf(run)})`;
+  }
+
   end(run: PlannedRun): void {
     this.active.delete(run);
-    this.ended++;
+    this.ended.add(run);
     if (this.active.size > 0) return;
     clearInterval(this.timer);
     this.timer = undefined;
@@ -108,8 +117,8 @@ export class ProgressLine {
     if (elapsedMs < FIRST_AFTER_MS) return;
     this.shown = true;
     const columns = this.terminal.columns || DEFAULT_COLUMNS;
-    const counter = this.count > 1 ? `${this.ended} of ${this.count}   ` : '';
-    const line = ` ${counter}${humanDuration(elapsedMs)}   ${oldest.text.replaceAll('\n', ' ')}`;
+    const counter = this.count > 1 ? `${this.ended.size} of ${this.count}   ` : '';
+    const line = ` ${counter}${humanDuration(elapsedMs)}   ${(oldest.wait ?? oldest.text).replaceAll('\n', ' ')}`;
     this.draw(CLEAR_LINE + truncate(sanitizeLine(line), columns - 1));
   }
 }

@@ -6,8 +6,12 @@ import { OrderedScheduler } from '../../../features/run/pool/ordered-scheduler.t
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { type ExecutedRun, executeRun, type RunSession, withCommands } from './execute-run.ts';
 import { withRetries } from './retry-stalled.ts';
-import { jobsFor, spareJobsFor } from './settings.ts';
+import { countRealRuns, jobsFor, spareJobsFor } from './settings.ts';
 import { SpareThreads } from './spare-threads.ts';
+import { WatchNotices } from './watch-notices.ts';
+
+/** How often to ask whether the machine has room for another real run. */
+const ADMISSION_POLL_MS = 250;
 
 export type ExecutedRuns = Pick<RunSummary, 'scenarios' | 'notRun'>;
 
@@ -29,20 +33,26 @@ export async function executeRuns(
   await progress?.expect(runs);
   await reporter.emit('onRunStart', info);
 
+  using sideBySide = await openSideBySide(runs, session);
+  const watchNotices = new WatchNotices(progress, reporter.mask);
   const failures = new EarlyFailures();
   const scheduler = new OrderedScheduler<ExecutedRun>({
     count: interruption.signal ? 0 : runs.length,
-    jobs,
+    jobs: sideBySide?.jobs ?? jobs,
+    isReady: (index) => sideBySide?.isReady(runs[index]!) ?? true,
     begin(index, hooks) {
       const planned = runs[index]!;
       const onFailure = (report: ScenarioReport) => failures.add(index, report);
-      const execute = () => executeRun(planned, { ...session, spareThreads }, hooks, onFailure);
-      const discard = (attempt: ExecutedRun) =>
-        completeKeptRun(attempt, planned, info, session, 'the machine stalled');
-      return withRetries({ execute, discard }, settings);
+      const execute = () =>
+        executeRun(planned, { ...session, spareThreads, watchNotices }, hooks, onFailure);
+      const discard = (attempt: ExecutedRun, why: string) =>
+        completeKeptRun(attempt, planned, info, session, why);
+      const attempts = { execute, discard };
+      return sideBySide?.run(planned, attempts) ?? withRetries(attempts, settings);
     },
     isLast: ({ report }) => shouldBail(report),
   });
+  using _admissions = sideBySide && setInterval(() => scheduler.fill(), ADMISSION_POLL_MS);
   interruption.onSignal = () => {
     scheduler.close();
     session.interactiveRun?.leave();
@@ -59,6 +69,7 @@ export async function executeRuns(
     const ref = scenarioRef(planned);
     await reporter.emit('onScenarioStart', ref);
     task.follow((step) => reporter.notify('onStep', step, ref));
+    watchNotices.follow(planned);
 
     // If a replay delays the report of a failed run, tell the reporters about it now. The result is undefined if
     // the final report comes first.
@@ -82,9 +93,20 @@ export async function executeRuns(
   }
 
   // `--bail` may have stopped at a failure that only the judge sees, such as a strict one.
-  scheduler.close();
+  const unreported = scheduler.abortRest();
+  // Real processes and their files must be gone before their threads are.
+  for (const [at, { report }] of sideBySide ? unreported : [])
+    await completeKeptRun(await report, runs[at]!, info, session, 'an earlier run has failed');
+
   progress?.close();
   return { scenarios: reports, notRun: runs.slice(reports.length).map(scenarioRef) };
+}
+
+/** Undefined unless several real runs could overlap. */
+async function openSideBySide(runs: readonly PlannedRun[], { pool, settings }: RunSession) {
+  if (countRealRuns(runs) < 2 || settings.jobs === 1) return undefined;
+  const { SideBySide } = await import('./side-by-side.ts');
+  return new SideBySide(pool, settings);
 }
 
 /** @param doubt why the run's verdict does not count, if it does not */

@@ -105,9 +105,13 @@ export function executorOf(
   return isDefaultExecutor ? defaultExecutor(cluster) : executor;
 }
 
+export function countRealRuns(runs: readonly PlannedRun[]): number {
+  return runs.filter(({ scenario }) => commandPrograms(scenario.cluster).length > 0).length;
+}
+
+/** The threads to start with. Real processes follow the wall clock, so `SideBySide` adds their threads one by one. */
 export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): number {
-  // Real processes need the machine for themselves, since they follow the wall clock.
-  if (runs.some(({ scenario }) => commandPrograms(scenario.cluster).length > 0)) return 1;
+  if (countRealRuns(runs) > 0) return 1;
   const sizeOf = ({ scenario }: PlannedRun) => ({
     hosts: scenario.cluster.hosts.length,
     hasHostThreads: settings.verifyDeterminism || executorOf(scenario, settings) === 'threads',
@@ -117,10 +121,7 @@ export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): num
 
 /** The cores that remain for replays, which run inline. `--jobs` limits runs and replays together. */
 export function spareJobsFor(runs: readonly PlannedRun[], settings: RunSettings): number {
-  const hasRealProcesses = runs.some(
-    ({ scenario }) => commandPrograms(scenario.cluster).length > 0,
-  );
-  if (!settings.isStrict || hasRealProcesses) return 0;
+  if (!settings.isStrict || countRealRuns(runs) > 0) return 0;
 
   const sizes = runs.map(({ scenario }) => ({
     hosts: scenario.cluster.hosts.length,

@@ -10,6 +10,7 @@ import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { dataOutsideDisk } from '../../services/rules/data-outside-disk.ts';
 import { memberExited } from '../../services/rules/member-exited.ts';
+import { MAX_LOAD } from '../../services/sharing/machine-load.ts';
 import { type Diagnostic, diagnostic } from '../../trials/diagnostic.ts';
 
 /** Why a run counts neither as a pass nor as a finding. */
@@ -17,7 +18,6 @@ export type Doubt =
   | { readonly kind: 'slow-machine'; readonly load: number; readonly lagMs: number }
   | { readonly kind: 'no-verdict'; readonly why: string; readonly hint?: string | undefined };
 
-const MAX_LOAD = 0.9;
 /** Each start of a host or member causes a little lag, on any machine. */
 const MAX_LAG_MS = 2_000;
 /** A run that fails this quickly has waited for nothing, and starting it keeps any machine busy. */

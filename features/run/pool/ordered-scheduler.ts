@@ -63,6 +63,13 @@ export class OrderedScheduler<T> {
     this.endIndex = Math.min(this.endIndex, this.nextIndex);
   }
 
+  /** Aborts the tasks that have not been taken, and returns them by their index. */
+  abortRest(): ReadonlyMap<number, RunningTask<T>> {
+    this.close();
+    for (const task of this.tasks.values()) task.controller.abort();
+    return this.tasks;
+  }
+
   /** Starts tasks until the concurrency limit is reached. */
   fill(): void {
     const { jobs, isReady = () => true } = this.options;

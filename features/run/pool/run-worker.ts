@@ -14,7 +14,7 @@ import type {
   InteractiveRequest,
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
-import type { RunOptions } from '../../../core/runner/options.ts';
+import type { RunOptions, WatchWait } from '../../../core/runner/options.ts';
 import type { LongerWaitEvidence } from '../../../core/runner/phases/longer-wait.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
@@ -31,6 +31,7 @@ export type PlainRunOptions = Omit<
   | 'onStep'
   | 'onProgress'
   | 'onFailedCheck'
+  | 'onWatch'
   | 'client'
   | 'mode'
 > & {
@@ -64,6 +65,7 @@ export type RunMessage =
   | { readonly kind: 'step'; readonly step: StepResult }
   | { readonly kind: 'progress'; readonly timeMs: number; readonly title: string }
   | { readonly kind: 'failed-check'; readonly result: ScenarioResult }
+  | { readonly kind: 'watch'; readonly wait: WatchWait }
   | { readonly kind: 'ask'; readonly place: PauseState }
   | { readonly kind: 'event'; readonly event: InteractiveEvent };
 
@@ -112,6 +114,7 @@ export default async function runWorker(
       ...(task.reportsFailedCheck && {
         onFailedCheck: (result) => post({ kind: 'failed-check', result }),
       }),
+      onWatch: (wait) => post({ kind: 'watch', wait }),
     });
     const lines = traceLines(scenario, await withoutSecrets(trace, task));
     if (traceFile === undefined) return { ...output, lines };

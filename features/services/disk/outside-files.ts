@@ -8,6 +8,7 @@
 import { fstatSync, readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { threadId } from 'node:worker_threads';
 import { unique } from '../../../core/base/util/lists.ts';
 import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import { isHarmlessFile } from '../image/layer-files.ts';
@@ -49,16 +50,16 @@ export function findOutsideFiles(
   ]);
 
   const own = new Set([
-    ...filesAt(
+    ...search(
       launches.map(({ directory }) => directory),
       maxFiles,
-    ),
+    ).files,
     ...openFiles.map(({ path }) => path),
   ]);
   const isLikeLog = (path: string) =>
     LOG_NAME.test(path) || openFiles.some((file) => file.path === path && file.isWriteOnly);
 
-  return unique([...own, ...filesAt(sharedPlaces, maxFiles)]).flatMap((path) => {
+  return unique([...own, ...search(sharedPlaces, maxFiles).files]).flatMap((path) => {
     const status = statusOf(path);
     // Unlike the time of modification, `ctime` also shows a rename.
     if (!status?.isFile() || status.ctimeMs < sinceEpochMs) return [];
@@ -79,15 +80,28 @@ export function findSharedFiles(
   maxFiles: number,
 ): OutsideFile[] {
   const directories = unique(launches.flatMap(({ container, cwd }) => (container ? [] : cwd)));
-  // Quorate's own output may be redirected there, and somebody may follow it.
-  const ownOutputs = [1, 2].map((descriptor) => fstatSync(descriptor).ino);
 
-  return filesAt(directories, maxFiles, (name) => TOOL_DIRECTORY.test(name)).flatMap((path) => {
+  return search(directories, maxFiles, isToolEntry).files.flatMap((path) => {
     const status = statusOf(path);
     if (!status?.isFile() || status.ctimeMs < sinceEpochMs) return [];
-    if (isHarmlessFile(path) || ownOutputs.includes(status.ino)) return [];
+    if (isHarmlessFile(path) || isOwnOutput(status)) return [];
     return { path, status, isHarmlessIfUnread: true };
   });
+}
+
+/** A working directory, and those below it in which a service may keep files. */
+export function projectDirectories(root: string, maxFiles: number): ReadonlySet<string> {
+  return search([root], maxFiles, isToolEntry).directories;
+}
+
+export function isToolEntry(name: string): boolean {
+  return TOOL_DIRECTORY.test(name) || UNSEARCHED.includes(name);
+}
+
+/** Quorate's own output may be redirected to a file, and somebody may follow it. */
+export function isOwnOutput({ dev, ino }: Stats): boolean {
+  const outputs = [1, 2].map((descriptor) => fstatSync(descriptor));
+  return outputs.some((output) => output.dev === dev && output.ino === ino);
 }
 
 /**
@@ -133,11 +147,11 @@ function pathsNamedBy({ command, args, env, files }: Launch): string[] {
 }
 
 /** Searches breadth first, so that a limit cuts off the depths of a large tree, and not a small one beside it. */
-function filesAt(
+function search(
   places: readonly string[],
   maxFiles: number,
   isSkipped: (directoryName: string) => boolean = () => false,
-): string[] {
+): { files: string[]; directories: ReadonlySet<string> } {
   const paths = places.map((place) => resolve(place)).filter((path) => !KERNEL_PATH.test(path));
   const directories = new Set(paths.filter((path) => statusOf(`${path}/`)?.isDirectory()));
   const files = paths.filter((path) => !directories.has(path));
@@ -157,7 +171,7 @@ function filesAt(
       else if (entry.isDirectory() && isSearched && !isCommon(directory)) directories.add(path);
     }
   }
-  return files;
+  return { files, directories };
 }
 
 /** Whether the whole machine uses the directory, so that its subdirectories belong to other programs. */
@@ -176,7 +190,7 @@ function isWrittenAtStart(path: string, { directory, files, keepsExistingFiles }
 
 /** False on a file system that is mounted with `noatime`. */
 function recordsReads(directory: string): boolean {
-  const path = join(directory, `.quorate-read-test-${process.pid}.lock`);
+  const path = join(directory, `.quorate-read-test-${process.pid}-${threadId}.lock`);
   try {
     writeFileSync(path, 'test');
     utimesSync(path, 0, 0);

@@ -1,4 +1,4 @@
-/** Decides whether the machine has room for another real storm. */
+/** Decides whether the machine has room for another real run. */
 
 import { freemem } from 'node:os';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
@@ -21,19 +21,19 @@ const LOAD_WINDOW_MS = 2_000;
 /** The measured load decides below this bound. Real clusters also share the disk, which is not measured. */
 const DEFAULT_JOBS = 8;
 
-/** Returns the most storms that may run at once. */
+/** Returns the most real runs that may run at once. */
 export function realJobs({ jobs }: { readonly jobs?: number | undefined }): number {
   return jobs ?? DEFAULT_JOBS;
 }
 
 export class Capacity {
-  /** The most that any of the first runs has used. */
-  private usage: Usage = { cores: 0, memoryMb: 0, writesOutside: false };
+  /** What one more run would use. */
+  private usage: Usage = { cores: 0, memoryMb: 0 };
   private mayCollide = false;
-  /** Set once the storms have begun. */
+  /** Set once the first run has been admitted. */
   private window: { readonly startMs: number; readonly readLoad: () => number } | undefined;
 
-  /** Makes a run, and measures it if it comes before the storms. */
+  /** Makes a run, and measures it if none has been admitted yet. The most that such a run uses is expected of the rest. */
   async observe<T>(cluster: ClusterModel, run: () => Promise<T>): Promise<T> {
     this.mayCollide ||= mayHaveOutsideState(cluster);
     if (this.mayCollide || this.window) return run();
@@ -42,7 +42,12 @@ export class Capacity {
     return run().finally(() => this.add(readUsage()));
   }
 
-  /** Whether a storm may start beside so many others. */
+  /** For runs that differ, and so cannot be measured beforehand. */
+  expect(usage: Usage): void {
+    this.usage = usage;
+  }
+
+  /** Whether a run may start beside so many others. */
   admits(running: number): boolean {
     const { window, usage } = this;
     const nowMs = performance.now();
@@ -60,16 +65,16 @@ export class Capacity {
     return fitsBeside(running, usage, machine);
   }
 
-  private add({ cores, memoryMb, writesOutside }: Usage): void {
+  private add({ cores, memoryMb, outsideFile }: Usage): void {
     this.usage = {
       cores: Math.max(this.usage.cores, cores),
       memoryMb: Math.max(this.usage.memoryMb, memoryMb),
-      writesOutside: this.usage.writesOutside || writesOutside,
+      outsideFile: this.usage.outsideFile ?? outsideFile,
     };
   }
 }
 
-/** The present load is not enough: the running storms may be in a quiet moment, and a container has its own limits. */
+/** The present load is not enough: the active runs may be in a quiet moment, and a container has its own limits. */
 export function fitsBeside(running: number, usage: Usage, machine: MachineState): boolean {
   const cpuShare = usage.cores / machine.cores;
   const shares = [
@@ -78,5 +83,5 @@ export function fitsBeside(running: number, usage: Usage, machine: MachineState)
     ((running + 1) * usage.memoryMb) / machine.memoryMb,
     usage.memoryMb / machine.freeMemoryMb,
   ];
-  return !usage.writesOutside && shares.every((share) => share <= USABLE_SHARE);
+  return usage.outsideFile === undefined && shares.every((share) => share <= USABLE_SHARE);
 }

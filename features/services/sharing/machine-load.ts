@@ -3,6 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 
+/** Above this load, a member may get too little time. */
+export const MAX_LOAD = 0.9;
+
 /** Linux's pressure stall information: that of the container, or else of the machine. */
 const PRESSURE_FILES = ['/sys/fs/cgroup/cpu.pressure', '/proc/pressure/cpu'];
 

@@ -1,6 +1,8 @@
-/** Measures what a run uses, by sampling Quorate and its descendants in `/proc`. Nothing else may run meanwhile. */
+/** Measures what the active runs use together, by sampling Quorate and its descendants in `/proc`. */
 
 import { constants, lstatSync, readdirSync, readlinkSync, statSync } from 'node:fs';
+import { isOwnOutput } from '../disk/outside-files.ts';
+import { statusOf } from '../image/root-paths.ts';
 import { readProc } from '../keeper/process-tree.ts';
 
 export interface Usage {
@@ -8,8 +10,8 @@ export interface Usage {
   readonly cores: number;
   /** The peak. */
   readonly memoryMb: number;
-  /** Whether a process had a file open for writing that another run would share. */
-  readonly writesOutside: boolean;
+  /** A file that a process had open for writing, and that another run would share. */
+  readonly outsideFile?: string | undefined;
 }
 
 interface Sample {
@@ -23,16 +25,20 @@ const SAMPLE_MS = 1_000;
 const CLOCK_TICK_MS = 10;
 /** The thread that runs the scenario. */
 const THREAD_MEMORY_MB = 200;
-/** The directory of a run, a host's own mounts, the JVM's counters, and files without a name. */
-const PRIVATE_FILE = /\/quorate-real-\w+\/|^\/(dev|proc)\/|\/hsperfdata_| \(deleted\)$/;
+/** The directories of a run, a host's own mounts, the JVM's counters, and files without a name. */
+const PRIVATE_FILE = /\/quorate-(real|disk)-\w+\/|^\/(dev|proc)\/|\/hsperfdata_| \(deleted\)$/;
 
-/** Returns a function that ends the measurement. Linux only. */
-export function startUsageMeter(): () => Usage {
-  const start = { ms: performance.now(), cpu: process.cpuUsage() };
+/**
+ * Returns a function that ends the measurement. Linux only.
+ * @param onSecond gets the usage of each second
+ */
+export function startUsageMeter(onSecond?: (usage: Usage) => void): () => Usage {
+  const start = { ms: performance.now(), cpuMs: ownCpuMs() };
+  let last = start;
   let lastCpuMs = 0;
   let spentCpuMs = 0;
   let peakMb = 0;
-  let writesOutside = false;
+  let outsideFile: string | undefined;
 
   const timer = setInterval(() => {
     const samples = sampleDescendants();
@@ -41,17 +47,25 @@ export function startUsageMeter(): () => Usage {
     spentCpuMs += Math.max(0, cpuMs - lastCpuMs);
     lastCpuMs = cpuMs;
 
-    const memoryMb = samples.reduce((sum, { pid }) => sum + residentMb(pid), 0);
+    const memoryMb = samples.reduce((sum, { pid }) => sum + residentMb(pid), THREAD_MEMORY_MB);
     peakMb = Math.max(peakMb, memoryMb);
-    writesOutside ||= samples.some(({ pid }) => writesSharedFile(pid));
+    outsideFile ??= samples.flatMap(({ pid }) => sharedFilesOf(pid))[0];
+
+    const now = { ms: performance.now(), cpuMs: ownCpuMs() + spentCpuMs };
+    onSecond?.({ cores: (now.cpuMs - last.cpuMs) / (now.ms - last.ms), memoryMb, outsideFile });
+    last = now;
   }, SAMPLE_MS).unref();
 
   return () => {
     clearInterval(timer);
-    const { user, system } = process.cpuUsage(start.cpu);
-    const cores = (spentCpuMs + (user + system) / 1_000) / (performance.now() - start.ms);
-    return { cores, memoryMb: peakMb + THREAD_MEMORY_MB, writesOutside };
+    const cores = (ownCpuMs() + spentCpuMs - start.cpuMs) / (performance.now() - start.ms);
+    return { cores, memoryMb: Math.max(peakMb, THREAD_MEMORY_MB), outsideFile };
   };
+}
+
+function ownCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
 }
 
 function sampleDescendants(): Sample[] {
@@ -76,20 +90,29 @@ function residentMb(pid: number): number {
   return Number(kib) / 1_024;
 }
 
-function writesSharedFile(pid: number): boolean {
-  return numberedEntries(`/proc/${pid}/fd`).some((descriptor) => {
+function sharedFilesOf(pid: number): string[] {
+  if (isInContainer(pid)) return [];
+
+  return numberedEntries(`/proc/${pid}/fd`).flatMap((descriptor) => {
     const link = `/proc/${pid}/fd/${descriptor}`;
     try {
       const path = readlinkSync(link);
-      if (!path.startsWith('/') || PRIVATE_FILE.test(path)) return false;
+      if (!path.startsWith('/') || PRIVATE_FILE.test(path)) return [];
 
       // The permissions of the link show how the file was opened.
-      return (lstatSync(link).mode & constants.S_IWUSR) !== 0 && statSync(link).isFile();
+      const isWritable = (lstatSync(link).mode & constants.S_IWUSR) !== 0;
+      const status = statSync(link);
+      return isWritable && status.isFile() && !isOwnOutput(status) ? path : [];
     } catch {
       // The file has been closed.
-      return false;
+      return [];
     }
   });
+}
+
+/** All that a process in an image can write is its host's own. */
+function isInContainer(pid: number): boolean {
+  return statusOf(`/proc/${pid}/root/`)?.dev !== statSync('/').dev;
 }
 
 /** Empty if the directory's process has ended, or belongs to another user. */

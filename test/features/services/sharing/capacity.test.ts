@@ -3,14 +3,17 @@
 import { expect, test } from 'vitest';
 import { loadProject } from '../../../../features/import/load-project.ts';
 import { fitsBeside, realJobs } from '../../../../features/services/sharing/capacity.ts';
-import { mayHaveOutsideState } from '../../../../features/services/sharing/outside-state.ts';
+import {
+  mayHaveOutsideState,
+  mayMeetOtherRuns,
+} from '../../../../features/services/sharing/outside-state.ts';
 
 test('the processors, the load and the memory each limit the number of storms', () => {
-  const usage = { cores: 0.33, memoryMb: 500, writesOutside: false };
+  const usage = { cores: 0.33, memoryMb: 500 };
   const machine = { cores: 2, memoryMb: 8_000, load: 0.3, freeMemoryMb: 4_000 };
   expect(fitsBeside(3, usage, machine)).toBe(true);
   expect(fitsBeside(4, usage, machine)).toBe(false);
-  expect(fitsBeside(1, { ...usage, writesOutside: true }, machine)).toBe(false);
+  expect(fitsBeside(1, { ...usage, outsideFile: '/var/db' }, machine)).toBe(false);
   for (const limit of [{ load: 0.7 }, { memoryMb: 1_000 }, { freeMemoryMb: 600 }])
     expect(fitsBeside(1, usage, { ...machine, ...limit })).toBe(false);
 });
@@ -32,6 +35,18 @@ test.for([
   const texts = new Map([['a.yaml', JSON.stringify({ cluster, timeline: [] })]]);
   const { scenarios } = await loadProject(['a.yaml'], { texts });
   expect(mayHaveOutsideState(scenarios[0]!.cluster)).toBe(mayCollide);
+});
+
+test.for([
+  ['db ${{ data }} >>${{ data }}/log 2>&1', 'Db get /locks/a > /tmp/answer', false],
+  ['db ${{ data }}', 'Db dump /tmp/backup', true],
+  ['db ${{ data }} > db.state', 'true', true],
+  ['touch started; db ${{ data }}', 'true', true],
+] as const)('`%s` with the step `%s` may meet other runs: %s', async ([command, run, mayMeet]) => {
+  const cluster = { programs: { Db: { command } }, hosts: { s1: { roles: 'Db' } } };
+  const texts = new Map([['a.yaml', JSON.stringify({ cluster, timeline: [{ host: 's1', run }] })]]);
+  const { scenarios } = await loadProject(['a.yaml'], { texts });
+  expect(mayMeetOtherRuns(scenarios[0]!)).toBe(mayMeet);
 });
 
 test.for(['etcd', 'redis', 'mongodb', 'postgres'])(

@@ -8,6 +8,7 @@ import { ProgressBoard } from '../../../../core/workers/progress-board.ts';
 import { runWithCommands } from '../../../../features/services/run.ts';
 import { StallJudge } from '../../../../features/services/stalls/judge.ts';
 import { type Stall, StallMeter } from '../../../../features/services/stalls/meter.ts';
+import { ThrottleMeter } from '../../../../features/services/stalls/throttling.ts';
 import { tempProject } from '../../../support/temp-project.ts';
 import { IDLE, ONE, UNISOLATED } from '../support.ts';
 
@@ -25,19 +26,24 @@ interface Stalled {
   readonly durationMs?: number;
   /** Adds the watch, which takes real time. The notes decide the verdict either way. */
   readonly strict?: true;
+  /** The stall is that of a CPU quota. */
+  readonly isThrottled?: true;
 }
 
 /** By default, a stall of 1 s falls into the first `WAIT`. */
 async function playStalled(scenario: object, stalled: Stalled = {}) {
   const { fromMs = 100, toMs = 200, lagMs = 1_000, durationMs = lagMs, strict = false } = stalled;
   const attach = vi.spyOn(StallJudge.prototype, 'attach');
+  const stallsIf = (isSeen: boolean) => (): Stall[] => {
+    const { startedAt } = attach.mock.lastCall![0];
+    const [fromUs, toUs] = [startedAt + fromMs * 1_000, startedAt + toMs * 1_000];
+    return isSeen ? [{ fromUs, toUs, lagUs: lagMs * 1_000, durationUs: durationMs * 1_000 }] : [];
+  };
+  const { isThrottled = false } = stalled;
   const spies = [
     attach,
-    vi.spyOn(StallMeter.prototype, 'startNewList').mockImplementation((): Stall[] => {
-      const { startedAt } = attach.mock.lastCall![0];
-      const [fromUs, toUs] = [startedAt + fromMs * 1_000, startedAt + toMs * 1_000];
-      return [{ fromUs, toUs, lagUs: lagMs * 1_000, durationUs: durationMs * 1_000 }];
-    }),
+    vi.spyOn(StallMeter.prototype, 'startNewList').mockImplementation(stallsIf(!isThrottled)),
+    vi.spyOn(ThrottleMeter.prototype, 'startNewList').mockImplementation(stallsIf(isThrottled)),
   ];
   onTestFinished(() => spies.forEach((spy) => void spy.mockRestore()));
 
@@ -321,4 +327,16 @@ test('a run that loses a write as `fails` expects can still be repeated for anot
   const scenario = { ...storeScenario('echo', UP), always: UP, fails: { by: 'lost-writes' } };
   const { result, isRepeatable } = await playStalled(scenario, WHOLE_RUN);
   expect([result.passed, isRepeatable]).toEqual([true, true]);
+});
+
+test.each([
+  ['a missed limit', { expect: TWO_UP, within: '300ms' }, 'unknown'],
+  ['a check that must last', { expect: UP, for: '300ms' }, 'pass'],
+])('under a CPU quota, %s', async (_, step, expected) => {
+  const throttled = { ...WHOLE_RUN, lagMs: 0, durationMs: 1_000, isThrottled: true } as const;
+  const { result, verdict, isRepeatable } = await playStalled({ timeline: [step] }, throttled);
+
+  const isMissed = expected === 'unknown';
+  expect([verdict, isRepeatable]).toEqual([expected, isMissed]);
+  expect(result.realProcesses!.hasFailedByTiming ?? false).toBe(isMissed);
 });
