@@ -3,6 +3,7 @@
 import { IMPORT_SOURCE } from '../plugin/loading/loader.ts';
 import { findFiles } from './files.ts';
 import { DISK_FILES } from './load/disk-files.ts';
+import type { Files } from './load/files.ts';
 import { Sources } from './load/sources.ts';
 import { type LoadedFiles, type LoadFilesOptions, loadFiles } from './load-files.ts';
 
@@ -14,6 +15,8 @@ export interface LoadOptions extends Partial<LoadFilesOptions> {
   readonly cwd?: string;
   /** In-memory contents that override files on disk, keyed by path relative to `cwd`. */
   readonly texts?: ReadonlyMap<string, string> | undefined;
+  /** Default: the disk. */
+  readonly files?: Files;
 }
 
 /** Reads and checks files; see {@link LoadedFiles}. Errors in files do not reject the promise. */
@@ -21,7 +24,8 @@ export async function loadScenarios(
   paths: readonly string[],
   options: LoadOptions = {},
 ): Promise<LoadedFiles> {
-  const sources = new Sources(DISK_FILES, options.cwd ?? process.cwd(), options.texts);
+  const { files = DISK_FILES, cwd = process.cwd(), texts } = options;
+  const sources = new Sources(files, cwd, texts);
   const plugins = options.plugins ?? IMPORT_SOURCE;
   return loadFiles({ paths, ...findFiles(paths, sources) }, sources, { ...options, plugins });
 }

@@ -113,6 +113,7 @@ export class DraftLoader {
 
     const { loaded, problems, sources } = await loadScenarios([CLUSTER_FILE], {
       cwd: this.into,
+      files: this.input.sources.files,
       texts: new Map([...this.input.edited, ...files]),
     });
     const cluster = loaded.find((item) => 'origins' in item);

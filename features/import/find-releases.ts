@@ -1,6 +1,5 @@
 /** Detects a cluster's software versions from container image tags, distribution names and paths. */
 
-import { existsSync, realpathSync } from 'node:fs';
 import { unique } from '../../core/base/util/lists.ts';
 import { toPosixPath } from '../../core/base/util/paths.ts';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../core/plugin/declarations/releases.ts';
 import type { Statement } from '../../core/plugin/declarations/statement.ts';
 import { compareVersions, versionNumbers } from '../../core/simulator/host/release.ts';
+import type { ImportInput } from './input.ts';
 import type { SourceContents } from './reading.ts';
 import { assume } from './wordings.ts';
 
@@ -63,6 +63,7 @@ const CONFLUENT_IMAGE = /^cp-/;
  * @param texts the text of each input file, keyed by name
  */
 export function findReleases(
+  input: ImportInput,
   plugins: readonly PluginDefinition[],
   reading: SourceContents,
   texts: ReadonlyMap<string, string>,
@@ -70,7 +71,7 @@ export function findReleases(
   const sources = {
     software: reading.software ?? [],
     files: searchableFiles(texts),
-    confPaths: realConfPaths(reading),
+    confPaths: realConfPaths(input, reading),
   };
 
   return declaredProducts(plugins).flatMap((product) => {
@@ -90,10 +91,9 @@ function searchableFiles(texts: ReadonlyMap<string, string>): Required<Place>[] 
 }
 
 /** Resolves symlinks, since `/opt/hadoop` often points to a directory that has the version in its name. */
-function realConfPaths({ copies }: SourceContents): Place[] {
+function realConfPaths(input: ImportInput, { copies }: SourceContents): Place[] {
   const paths = unique(copies.flatMap(({ path }) => path ?? []));
-  // Keep the path of a file that does not exist yet because a patch would create it.
-  return paths.map((path) => ({ text: toPosixPath(existsSync(path) ? realpathSync(path) : path) }));
+  return paths.map((path) => ({ text: toPosixPath(input.realPathOf(path)) }));
 }
 
 /** Strongest first. Paths in files come last, since data directories keep their names after an upgrade. */

@@ -9,6 +9,7 @@ import { findNamed } from '../../core/plugin/cluster-plan.ts';
 import { type Assumption, outside, stated } from '../../core/plugin/declarations/assumption.ts';
 import { runningProducts } from '../../core/plugin/declarations/releases.ts';
 import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
+import type { Files } from '../../core/scenario/load/files.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
 import { withAcceptedValues } from './accepted-values.ts';
 import { describeAssumptions } from './assumptions.ts';
@@ -71,6 +72,8 @@ export interface ImportOptions {
   readonly into?: string;
   /** Absolute path -> a text that is read instead of the file. */
   readonly edited?: ReadonlyMap<string, string> | undefined;
+  /** A cache of the disk that the caller shares with the import. */
+  readonly files?: Files;
   readonly corrections?: Corrections;
   /** The values of `--connect-to`. */
   readonly connectTo?: readonly string[] | undefined;
@@ -113,7 +116,7 @@ async function importSource(
 ): Promise<ImportedCluster | ImportProblems> {
   const addresses = isUrl(path) ? parseAddresses(path) : undefined;
   const location = addresses?.map(formatAddress).join(',') ?? path;
-  const input = new ImportInput(location, options.edited, { onlyStarted });
+  const input = new ImportInput(location, options.edited, { onlyStarted, files: options.files });
   const systems = await PluginCatalog.load();
   let reading: SourceContents | undefined;
   try {

@@ -1,20 +1,22 @@
 /** The files at the path that the user names. Texts are read when they are first needed. */
 
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
-import { basename, dirname, relative, resolve, sep } from 'node:path';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Facts, Text } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ErrorCode } from '../../core/base/errors/table.ts';
-import { configurationFormatOf } from '../../core/base/input/decode.ts';
+import { configurationFormatOf, type DecodeResult } from '../../core/base/input/decode.ts';
 import { type DiskListing, listFilesBelow } from '../../core/base/input/directory.ts';
 import { readText } from '../../core/base/input/text.ts';
 import { isGeneratedDirectory } from '../../core/base/output/directory.ts';
 import { looksLikeOutput } from '../../core/base/output/marks.ts';
-import { toPosixPath } from '../../core/base/util/paths.ts';
+import { relativePath } from '../../core/base/util/paths.ts';
 import { problem } from '../../core/plugin/values/problem.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
+import { cachedFiles } from '../../core/scenario/load/cached-files.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import type { Files } from '../../core/scenario/load/files.ts';
 import { syntheticSpan } from '../../core/scenario/load/plain.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
@@ -34,6 +36,10 @@ const NO_FILES: DiskListing = {
   unreadable: [],
   isPlain: false,
 };
+
+interface InputOptions extends Pick<Corrections, 'onlyStarted'> {
+  readonly files?: Files | undefined;
+}
 
 export class ImportInput {
   /** The folder that the user named, or the parent of the named file. */
@@ -57,6 +63,9 @@ export class ImportInput {
   readonly #filesByUnlistedDirectory = new Map<string, readonly string[]>();
   /** Path -> why it cannot be read. */
   readonly #brokenLinks = new Map<string, string>();
+  readonly #listedFiles: ReadonlySet<string>;
+  #realDirectory: string | undefined;
+  readonly #contents = new Map<string, DecodeResult | undefined>();
 
   /**
    * @param edited absolute path -> a text that is read instead of the file, which need not exist
@@ -65,16 +74,17 @@ export class ImportInput {
   constructor(
     readonly path: string,
     readonly edited: ReadonlyMap<string, string> = new Map(),
-    { onlyStarted = false }: Pick<Corrections, 'onlyStarted'> = {},
+    { onlyStarted = false, files = cachedFiles(DISK_FILES) }: InputOptions = {},
   ) {
     this.onlyStarted = onlyStarted;
-    this.sources = new Sources(DISK_FILES, process.cwd(), edited);
+    this.sources = new Sources(files, process.cwd(), edited);
     this.file = namedFile(path);
     this.directory = this.file ? dirname(this.file) : resolve(path);
 
     const listing = isUrl(path) ? NO_FILES : this.#list(this.directory);
     const newFiles = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
     this.paths = [...listing.files, ...newFiles];
+    this.#listedFiles = new Set(listing.files);
     this.isPlain = listing.isPlain && newFiles.length === 0;
     if (this.file) return;
 
@@ -115,6 +125,16 @@ export class ImportInput {
     const broken = unreadable.filter(({ path }) => path !== directory && !DISK_FILES.kindOf(path));
     for (const { path, why } of broken) this.#brokenLinks.set(path, why);
     return { ...listing, files: [...files, ...broken.map(({ path }) => path)] };
+  }
+
+  /** Resolves symbolic links. Keeps the path of a file that does not exist yet because a patch would create it. */
+  realPathOf(path: string): string {
+    // In a plain listing, only the directory itself can be behind a link.
+    if (this.isPlain && this.#listedFiles.has(path)) {
+      this.#realDirectory ??= realpathSync(this.directory);
+      return join(this.#realDirectory, this.nameOf(path));
+    }
+    return existsSync(path) ? realpathSync(path) : path;
   }
 
   isOutside(path: string): boolean {
@@ -173,11 +193,15 @@ export class ImportInput {
     );
   }
 
-  #read(path: string) {
+  #read(path: string): DecodeResult | undefined {
     if (this.edited.has(path)) return { text: this.edited.get(path)! };
     const why = this.#brokenLinks.get(path);
     if (why) return { why };
-    if (DISK_FILES.kindOf(path) !== 'file') return undefined;
+    return this.#contents.getOrInsertComputed(path, () => this.#readFromDisk(path));
+  }
+
+  #readFromDisk(path: string): DecodeResult | undefined {
+    if (this.sources.files.kindOf(path) !== 'file') return undefined;
     if (isTooLarge(path)) return { why: 'it is larger than 20 MB' };
     return this.sources.read(this.sources.nameOf(path), configurationFormatOf(path));
   }
@@ -204,7 +228,7 @@ export class ImportInput {
 
   /** The path for messages: relative to the input folder. */
   nameOf(path: string): string {
-    return toPosixPath(relative(this.directory, path));
+    return relativePath(this.directory, path);
   }
 }
 

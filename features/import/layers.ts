@@ -113,6 +113,8 @@ export class ConfLayers {
   /** The user's files that containers mount at a path that the configuration names. Their own names may be others. */
   get mountedPaths(): string[] {
     const named = [...this.derived.values()].filter(({ name }) => posix.isAbsolute(name));
+    if (named.length === 0) return [];
+
     return this.input.readPaths.filter((path) =>
       named.some(({ text }) => text && text === this.input.text(path)),
     );

@@ -70,7 +70,7 @@ const CLIENT = 'client';
 export function beginImport(request: ImportRequest): ImportContext {
   const { input, systems, reading, into, corrections, onProgress } = request;
   const texts = new TrackedTexts(readSmallFiles(input, reading));
-  const releases = findReleases(systems.plugins, reading, texts);
+  const releases = findReleases(input, systems.plugins, reading, texts);
   const simulatedReleases = { ...versionsByProduct(releases), ...corrections.software };
   const source = { ...sourceOf(texts, reading), releases: simulatedReleases };
   const choice = choosePlugins(input.path, systems, reading, source);
@@ -216,7 +216,8 @@ function hostsOf(
   const hosts = new HostRegistry([texts.get('hosts') ?? '', ...lines].join('\n'));
   for (const machine of machines) hosts.addMachine(machine);
   if (directories.length === 0) return hosts;
-  const names = copies.flatMap((copy) => systems.hostNamesIn([copy]));
+
+  const names = systems.hostNamesInEach(copies.map((copy) => [copy]));
   for (const name of directories) hosts.add(fullyQualifiedName(name, names));
   return hosts;
 }

@@ -3,6 +3,8 @@
 import { resolve } from 'node:path';
 import { displayPath } from '../../core/base/util/paths.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
+import { cachedFiles } from '../../core/scenario/load/cached-files.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import {
   type LoadedFiles,
   type LoadOptions,
@@ -20,13 +22,20 @@ export function loadProject(
   options: LoadOptions = {},
 ): Promise<LoadedFiles> {
   const cwd = resolve(options.cwd ?? '.');
+  // An import reads the files that the loader then needs, and a directory for each host makes thousands of them.
+  const files = cachedFiles(DISK_FILES);
+
   const importSource = async ({ path, into, corrections }: SourceRequest) => {
     // Most clusters have no source, and so start without this code.
     const { importCluster } = await import('./import-cluster.ts');
-    const imported = await importCluster(displayPath(process.cwd(), path), { into, corrections });
+    const imported = await importCluster(displayPath(process.cwd(), path), {
+      into,
+      corrections,
+      files,
+    });
     return 'problems' in imported ? imported : sourceForLoader(imported, cwd);
   };
-  return loadScenarios(paths, { importSource, ...options });
+  return loadScenarios(paths, { importSource, files, ...options });
 }
 
 /** Translates between the import's names of files, and those of a loader in `cwd`. */

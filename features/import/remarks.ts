@@ -53,7 +53,7 @@ export function remarksOnReleases(context: ImportContext, running: readonly Prod
   const texts = new Map(
     listSmallFiles(input, reading).map(([path, text]) => [input.nameOf(path), text]),
   );
-  const inOtherFiles = findReleases(systems.plugins, reading, texts);
+  const inOtherFiles = findReleases(input, systems.plugins, reading, texts);
   const suggested = undetected
     .flatMap(
       (product) =>

@@ -1,6 +1,7 @@
 /** A catalog of the built-in plugins' files, keys and roles, which keeps product knowledge out of the importer. */
 
 import { basename } from 'node:path';
+import { unique } from '../../core/base/util/lists.ts';
 import type {
   ConfigurationFile,
   ConfPlan,
@@ -55,6 +56,11 @@ const MAX_NAME_WORDS = 3;
 const APACHE_VERSION = /^\d+\.\d+\.\d+(-hadoop3)?$/;
 const BOOLEAN_OR_REFERENCE = /^\s*(true|false)\s*$|\$\{/i;
 
+interface NamedText {
+  readonly name: string;
+  readonly text: string;
+}
+
 export class PluginCatalog {
   /** The plugins, in dependency order. */
   readonly plugins: readonly PluginDefinition[];
@@ -63,6 +69,9 @@ export class PluginCatalog {
   readonly otherNames: ReadonlyMap<string, string>;
   /** Maps each name that a daemon goes by to its role. */
   readonly #roles = new Map<string, string>();
+  /** Caches, because most hosts have copies of the same files. */
+  readonly #typesByKey = new Map<string, readonly Type<unknown>[]>();
+  readonly #hostsByFiles = new Map<string, readonly NamedHost[]>();
 
   private constructor(readonly registry: Registry) {
     this.plugins = sortByDependencies(registry.plugins);
@@ -245,11 +254,13 @@ export class PluginCatalog {
   }
 
   /** Returns the key's declarations in all files of the same format, since daemons read several files. */
-  #declaredTypes(file: string, key: string): Type<unknown>[] {
+  #declaredTypes(file: string, key: string): readonly Type<unknown>[] {
     const { format } = this.files.get(file) ?? {};
-    return [...this.files.values()]
-      .filter((other) => other.format === format)
-      .flatMap((other) => typeOfKey(other, key) ?? []);
+    return this.#typesByKey.getOrInsertComputed(`${format} ${key}`, () =>
+      [...this.files.values()]
+        .filter((other) => other.format === format)
+        .flatMap((other) => typeOfKey(other, key) ?? []),
+    );
   }
 
   /** Returns the file that a key belongs in, going by the plugin's declaration or else the list of upstream keys. */
@@ -302,7 +313,7 @@ export class PluginCatalog {
   }
 
   /** Parses configuration files into the `HostPlan` of an unnamed host, without the loader's validation. */
-  parseUnchecked(files: Iterable<{ readonly name: string; readonly text: string }>): HostPlan {
+  parseUnchecked(files: Iterable<NamedText>): HostPlan {
     const conf: Record<string, ConfPlan> = {};
     for (const { name, text } of files) {
       const keys = Object.fromEntries(
@@ -314,13 +325,23 @@ export class PluginCatalog {
   }
 
   /** Returns the hosts that these files name. */
-  hostsNamedIn(files: Iterable<{ readonly name: string; readonly text: string }>): NamedHost[] {
-    const host = this.parseUnchecked(files);
-    return this.plugins.flatMap((plugin) => plugin.namedHosts?.(host) ?? []);
+  hostsNamedIn(files: readonly NamedText[]): readonly NamedHost[] {
+    const key = files.map(({ name, text }) => `${name}\0${text}`).join('\0');
+    return this.#hostsByFiles.getOrInsertComputed(key, () => {
+      const host = this.parseUnchecked(files);
+      return this.plugins.flatMap((plugin) => plugin.namedHosts?.(host) ?? []);
+    });
   }
 
-  hostNamesIn(files: Iterable<{ readonly name: string; readonly text: string }>): string[] {
+  hostNamesIn(files: readonly NamedText[]): string[] {
     return this.hostsNamedIn(files).map(({ name }) => name);
+  }
+
+  /** Returns the distinct host names in groups of files, each of which is read on its own. */
+  hostNamesInEach(groups: readonly (readonly NamedText[])[]): string[] {
+    // Equal groups yield the same list, and each may name every host.
+    const lists = unique(groups.map((files) => this.hostsNamedIn(files)));
+    return unique(lists.flat().map(({ name }) => name));
   }
 }
 

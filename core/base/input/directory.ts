@@ -56,6 +56,8 @@ class Walk {
   readonly directories: string[];
   isPlain = true;
   readonly #realFolders = new Set<string>();
+  /** For directories that are no links. Resolving a path takes a system call for each of its segments. */
+  readonly #knownRealPaths = new Map<string, string>();
 
   constructor(
     top: string,
@@ -65,7 +67,7 @@ class Walk {
   }
 
   enter(directory: string): void {
-    const real = join(realpathSync(directory), sep);
+    const real = this.#knownRealPaths.get(directory) ?? join(realpathSync(directory), sep);
     const [top] = this.#realFolders;
     // Skip a link to the root or one of its ancestors: it forms a loop, and would pull in the root's siblings.
     if (top?.startsWith(real)) return;
@@ -78,6 +80,7 @@ class Walk {
     const entries = readdirSync(directory, { withFileTypes: true });
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = join(directory, entry.name);
+      if (entry.isDirectory()) this.#knownRealPaths.set(path, real + entry.name + sep);
       this.attempt(path, () => this.#add(path, entry));
     }
   }
@@ -99,7 +102,8 @@ class Walk {
       return;
     }
 
-    const kind = kindOf(path);
+    // A file needs the system call, which fails in a directory that can be listed but not entered.
+    const kind = entry.isDirectory() ? 'directory' : kindOf(path);
     if (!kind) return;
     if (this.skips?.(path, kind)) this.isPlain = false;
     else if (kind === 'file') this.files.push(path);

@@ -26,9 +26,9 @@ export function isGeneratedDirectory(directory: string): boolean {
 
 function isOutputDirectory(directory: string): boolean {
   // Older versions of Quorate wrote no manifest, so also recognize a folder by its generated cluster.yaml.
-  const hasSavedCluster = readFileHead(join(directory, 'cluster.yaml')).startsWith(
-    '# The cluster that `quo',
-  );
+  const cluster = join(directory, 'cluster.yaml');
+  const hasSavedCluster =
+    existsSync(cluster) && readFileHead(cluster).startsWith('# The cluster that `quo');
   return hasSavedCluster || existsSync(join(directory, MANIFEST));
 }
 

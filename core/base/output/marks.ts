@@ -29,7 +29,7 @@ const VERDICT = /^ (PASS|FAIL|UNKNOWN)(, [\w ]+?)? {2}\S/m;
 
 /** The first bytes of a regular file. Empty if it cannot be read. */
 export function readFileHead(path: string): string {
-  return readEnd(path, 'head');
+  return readEnds(path).head;
 }
 
 export function hasReportMark(head: string): boolean {
@@ -42,25 +42,31 @@ export function hasOutputMark(head: string): boolean {
 
 /** Like `hasOutputMark`, but also detects text reports by heuristic. Use it to skip a file, never to overwrite one. */
 export function looksLikeOutput(path: string): boolean {
-  return (
-    hasOutputMark(readFileHead(path)) ||
-    VERDICT.test(stripVTControlCharacters(readEnd(path, 'tail')))
-  );
+  const { head, tail } = readEnds(path);
+  return hasOutputMark(head) || VERDICT.test(stripVTControlCharacters(tail));
 }
 
-function readEnd(path: string, end: 'head' | 'tail'): string {
+/** Both are empty if the file cannot be read. */
+function readEnds(path: string): { head: string; tail: string } {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, 'r');
-    const bytes = Buffer.alloc(END_BYTES);
-    const position = end === 'head' ? 0 : Math.max(0, fstatSync(descriptor).size - END_BYTES);
-    // The byte order mark is at the start of the file, so read it even if the tail is wanted.
-    readSync(descriptor, bytes, { position: 0, length: 2 });
-    const decoder = decoderFor(bytes);
-    return decoder.decode(bytes.subarray(0, readSync(descriptor, bytes, { position })));
+    const headBytes = readAt(descriptor, 0);
+    // The byte order mark at the start also applies to the tail.
+    const decoder = decoderFor(headBytes);
+    const head = decoder.decode(headBytes);
+    if (headBytes.length < END_BYTES) return { head, tail: head };
+
+    const tailStart = Math.max(0, fstatSync(descriptor).size - END_BYTES);
+    return { head, tail: decoder.decode(readAt(descriptor, tailStart)) };
   } catch {
-    return '';
+    return { head: '', tail: '' };
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
+}
+
+function readAt(descriptor: number, position: number): Buffer {
+  const bytes = Buffer.allocUnsafe(END_BYTES);
+  return bytes.subarray(0, readSync(descriptor, bytes, { position }));
 }

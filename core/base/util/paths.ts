@@ -7,8 +7,11 @@ import * as nativePaths from 'node:path';
 
 type Paths = Pick<typeof nativePaths, 'isAbsolute' | 'relative' | 'resolve' | 'sep'>;
 
+/** Matches a segment that is empty, `.` or `..`. */
+const NOT_NORMALIZED = /(^|\/)\.{0,2}(\/|$)/;
+
 export function toPosixPath(path: string, { sep }: Paths = nativePaths): string {
-  return path.replaceAll(sep, '/');
+  return sep === '/' ? path : path.replaceAll(sep, '/');
 }
 
 /** Whether a plugin or reporter is given as a path, and not as a package name. */
@@ -16,10 +19,20 @@ export function isPath(name: string, paths: Paths = nativePaths): boolean {
   return /^\.\.?\//.test(toPosixPath(name, paths)) || paths.isAbsolute(name);
 }
 
+/** Like `path.relative`, but with forward slashes, and much faster for a path inside the directory. */
+export function relativePath(directory: string, path: string, paths: Paths = nativePaths): string {
+  const rest = toPosixPath(path.slice(directory.length + 1), paths);
+  const isPlainlyInside =
+    paths.isAbsolute(directory) &&
+    path.startsWith(directory + paths.sep) &&
+    !NOT_NORMALIZED.test(rest);
+  return isPlainlyInside ? rest : toPosixPath(paths.relative(directory, path), paths);
+}
+
 /** For display: relative to `folder` if the path is inside it, and absolute otherwise. */
 export function displayPath(directory: string, path: string, paths: Paths = nativePaths): string {
   const absolute = paths.resolve(directory, path);
-  const relative = toPosixPath(paths.relative(directory, absolute), paths);
+  const relative = relativePath(directory, absolute, paths);
   return isOutside(relative) || paths.isAbsolute(relative)
     ? toPosixPath(absolute, paths)
     : relative || '.';
@@ -31,7 +44,7 @@ export function relativeReference(
   path: string,
   paths: Paths = nativePaths,
 ): string {
-  const relative = toPosixPath(paths.relative(directory, path), paths);
+  const relative = relativePath(directory, path, paths);
   return isOutside(relative) || paths.isAbsolute(relative) ? relative : `./${relative}`;
 }
 

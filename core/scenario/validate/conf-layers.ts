@@ -208,9 +208,11 @@ function readLayer(name: string, node: SourceNode, context: ConfContext): Layer 
 
 /** Creates a layer from a file's content. `origin` is the position of its first character in `file`, if known. */
 function textLayer(text: string, at: Span, origin: ScalarNode['origin'], file = at.file): Layer {
-  const lines = text.split('\n');
-  const restOfLine = (line: number, column: number) =>
-    Math.max(1, (lines[line - 1] ?? '').slice(column - 1).trim().length);
+  let lines: string[] | undefined;
+  const restOfLine = (line: number, column: number) => {
+    lines ??= text.split('\n');
+    return Math.max(1, (lines[line - 1] ?? '').slice(column - 1).trim().length);
+  };
   const placeAt: TextLayer['placeAt'] = (line, column = 1, length = restOfLine(line, column)) =>
     origin
       ? { file, line: origin.line + line - 1, column: origin.column + column - 1, length }

@@ -13,7 +13,7 @@ import {
   withoutPath,
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
-import { chooseVersions, effectOf, hostsNamedIn } from './file-versions.ts';
+import { chooseVersions, directoryOf, effectOf, hostsNamedIn } from './file-versions.ts';
 
 const NAME_WITH_DIGIT = /^[a-z][\w.-]*\d/i;
 const FINAL_NUMBER = /[-_]?\d+$/;
@@ -93,9 +93,9 @@ function readClusterFiles(
     .flatMap((path) => readConfFile(input, systems, path))
     .filter(hasContent);
 
+  const foreignLists = new Set(foreignHostLists(input, systems, copies));
   return copies.filter(
-    (copy) =>
-      !isOfOtherProduct(copy, copies, systems) && !isForeignHostList(input, systems, copy, copies),
+    (copy) => !isOfOtherProduct(copy, copies, systems) && !foreignLists.has(copy),
   );
 }
 
@@ -128,27 +128,31 @@ function isInClientDirectory(
   return directories.some((directory) => isClientProduct(directory, systems));
 }
 
-/** Whether a file lists another product's hosts, as `spark/workers` does, or a `workers` next to `spark-env.sh`. */
-function isForeignHostList(
+/** The files that list another product's hosts, as `spark/workers` does, or a `workers` next to `spark-env.sh`. */
+function foreignHostLists(
   input: ImportInput,
   systems: PluginCatalog,
-  list: ConfFile,
   copies: readonly ConfFile[],
-): boolean {
-  if (systems.hasKeys(list.name) || systems.hostNamesIn([list]).length === 0) return false;
-
-  const directory = dirname(list.path!);
-  const isBeside = (path: string) => dirname(path) === directory;
-  const siteFiles = copies.filter(({ name, path }) => systems.hasKeys(name) && isBeside(path!));
-
-  if (isInClientDirectory(input, systems, list)) {
-    // A directory with the only copy of a site file belongs to the cluster, whatever its name.
-    const daemonCopies = copies.filter((copy) => !isInClientDirectory(input, systems, copy));
-    return siteFiles.every(({ name }) => daemonCopies.some((copy) => copy.name === name));
-  }
-
+): ConfFile[] {
+  const siteFiles = copies.filter(({ name }) => systems.hasKeys(name));
+  const siteFilesByDirectory = Map.groupBy(siteFiles, directoryOf);
+  const isDaemonFile = (copy: ConfFile) => !isInClientDirectory(input, systems, copy);
   const isProductFile = (path: string) => isClientProduct(basename(path).split('-')[0]!, systems);
-  return siteFiles.length === 0 && input.paths.filter(isBeside).some(isProductFile);
+  const productDirectories = new Set(input.paths.filter(isProductFile).map(dirname));
+
+  const isForeign = (list: ConfFile) => {
+    const beside = siteFilesByDirectory.get(directoryOf(list)) ?? [];
+    if (isDaemonFile(list)) return beside.length === 0 && productDirectories.has(directoryOf(list));
+
+    // A directory with the only copy of a site file belongs to the cluster, whatever its name.
+    return beside.every(({ name }) =>
+      siteFiles.some((copy) => copy.name === name && isDaemonFile(copy)),
+    );
+  };
+
+  return copies
+    .filter((copy) => !systems.hasKeys(copy.name) && systems.hostsNamedIn([copy]).length > 0)
+    .filter(isForeign);
 }
 
 /** Drops the copies in the folders of client products, unless there is no other file of that name. */
@@ -176,16 +180,24 @@ function ownersOf(
   hosts: readonly string[],
 ): Map<ConfFile, readonly string[]> {
   const ancestors = new Map(copies.map((copy) => [copy, ancestorsOf(input.nameOf(copy.path!))]));
+  const hostsByShortName = Map.groupBy(hosts, shortName);
   const hostDirectories = [...ancestors.values()]
     .flat()
-    .filter(({ name }) => findHost(name, hosts) !== undefined);
+    .filter(({ name }) => hostsByShortName.has(shortName(name)));
   const parentsOfHosts = new Set(hostDirectories.map(({ parent }) => parent));
+
+  const hostsByGroup = Map.groupBy(hosts, (host) => shortName(host).replace(FINAL_NUMBER, ''));
+  // For the directory of a known host, or a sibling of one. There, a name with a digit is a host too.
+  const hostsOfDirectory = (name: string) =>
+    hostsByShortName.get(shortName(name))?.slice(0, 1) ??
+    hostsByGroup.get(name.toLowerCase()) ??
+    (NAME_WITH_DIGIT.test(name) ? [name] : []);
 
   const owners = new Map<ConfFile, readonly string[]>();
   for (const [copy, directories] of ancestors) {
     const hostNames = directories
       .filter(({ parent }) => parentsOfHosts.has(parent))
-      .map(({ name }) => hostsOfDirectory(name, hosts))
+      .map(({ name }) => hostsOfDirectory(name))
       .find((names) => names.length > 0);
     if (hostNames) owners.set(copy, hostNames);
   }
@@ -197,21 +209,4 @@ function ownersOf(
 function ancestorsOf(relativePath: string): { name: string; parent: string }[] {
   const names = relativePath.split('/').slice(0, -1);
   return names.map((name, depth) => ({ name, parent: names.slice(0, depth).join('/') }));
-}
-
-function findHost(name: string, hosts: readonly string[]): string | undefined {
-  return hosts.find((host) => shortName(host) === shortName(name));
-}
-
-/** @param name the directory of a known host, or a sibling of one. There, a name with a digit is a host too. */
-function hostsOfDirectory(name: string, hosts: readonly string[]): string[] {
-  const namesake = findHost(name, hosts);
-  if (namesake !== undefined) return [namesake];
-
-  const numbered = hosts.filter(
-    (host) => shortName(host).replace(FINAL_NUMBER, '') === name.toLowerCase(),
-  );
-  if (numbered.length > 0) return numbered;
-
-  return NAME_WITH_DIGIT.test(name) ? [name] : [];
 }

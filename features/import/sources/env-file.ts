@@ -170,6 +170,8 @@ function withVariable(text: string, name: string, value: string, isRaw = false):
 /** Reads environment files that come without a Compose file, as used by `docker run --env-file`. */
 export const readEnvFiles: SourceReader = (input, systems) => {
   const paths = input.candidates(/^config$|\.env$/);
+  if (paths.length === 0) return undefined;
+
   const variables = new Map(
     paths.flatMap((path) => [...readEnvFile(input, path, () => undefined)]),
   );

@@ -77,7 +77,7 @@ function projectsOf(foreign: readonly string[], used: readonly ConfFile[]): stri
     .filter((parent) => !used.some(({ path }) => path!.startsWith(parent + sep)));
 }
 
-function directoryOf({ path }: ConfFile): string {
+export function directoryOf({ path }: ConfFile): string {
   return dirname(path!);
 }
 
@@ -86,8 +86,7 @@ function filesIn(directory: string, files: readonly ConfFile[]): ConfFile[] {
 }
 
 export function hostsNamedIn(copies: readonly ConfFile[], systems: PluginCatalog): string[] {
-  const directories = groupBy(copies, ({ path }) => dirname(path!));
-  return [...new Set(directories.flatMap((files) => systems.hostNamesIn(files)))];
+  return systems.hostNamesInEach(groupBy(copies, directoryOf));
 }
 
 function mainDirectory(keyCounts: KeyCounts): string {
@@ -105,17 +104,19 @@ function foreignDirectories(
   mainFiles: readonly ConfFile[],
   systems: PluginCatalog,
 ): string[] {
-  const mainNames = mainFiles.map(({ name }) => name);
-  const mainHosts = hostsNamedIn(mainFiles, systems).map(shortName);
-  if (mainHosts.length === 0) return [];
+  const mainNames = new Set(mainFiles.map(({ name }) => name));
+  const mainHosts = new Set(hostsNamedIn(mainFiles, systems).map(shortName));
+  if (mainHosts.size === 0) return [];
 
-  return unique(files.map(directoryOf)).filter((directory) => {
-    const copies = filesIn(directory, files);
-    if (!copies.some(({ name }) => mainNames.includes(name))) return false;
+  const isForeign = (copies: readonly ConfFile[]) => {
+    if (!copies.some(({ name }) => mainNames.has(name))) return false;
 
     const hosts = hostsNamedIn(copies, systems).map(shortName);
-    return hosts.length > 0 && !hosts.some((host) => mainHosts.includes(host));
-  });
+    return hosts.length > 0 && !hosts.some((host) => mainHosts.has(host));
+  };
+  return groupBy(files, directoryOf)
+    .filter(isForeign)
+    .map(([first]) => directoryOf(first!));
 }
 
 function versionOrder(

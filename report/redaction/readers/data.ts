@@ -211,7 +211,9 @@ export class DataReader {
   }
 
   private visitFile(name: string, text: string | MappedText): void {
-    if (this.markIfNew(name, text)) this.candidates.push(this.read.file(name, toMappedText(text)!));
+    // Only the base name selects the format, and a cluster may have a copy of the file for each host.
+    const isNew = this.markIfNew(`file ${posix.basename(name)}`, text);
+    if (isNew) this.candidates.push(this.read.file(name, toMappedText(text)!));
   }
 
   private visitText(field: string, value: string | MappedText): void {
