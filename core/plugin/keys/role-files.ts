@@ -35,8 +35,8 @@ export function readersThatSkipFile(
   key: string,
   registry: Registry,
 ): MissedReaders | undefined {
-  if (rolesLoading(file, registry).length === 0) return undefined;
-  const find = () => findReadersWithout(file, key, registry);
+  const find = () =>
+    rolesLoading(file, registry).length === 0 ? [] : findReadersWithout(file, key, registry);
   return knownReaders(registry).getOrInsertComputed(`${file} ${key}`, find).at(0);
 }
 

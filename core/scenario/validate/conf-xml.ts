@@ -112,7 +112,8 @@ interface KeyIndex {
   readonly names: KeyNames;
 }
 
-/** Caches the indexes, because a file is checked for each group of hosts, and again in each round of wiring. */
+/** Caches, because a file is checked for each group of hosts, and again in each round of wiring. */
+const knownReleaseKeys = memoize((_: Registry) => new Map<string, KeysOfRelease>());
 const knownIndexes = memoize((_: Registry) => new Map<string, KeyIndex>());
 
 function indexOfKeys(
@@ -190,7 +191,10 @@ export function checkXmlKeys(
   properties: readonly LocatedProperty[],
   { registry, reporter, placeholders, release }: Omit<ConfContext, 'sources'>,
 ): void {
-  const releaseKeys = new KeysOfRelease(name, registry, release);
+  const releaseKeys = knownReleaseKeys(registry).getOrInsertComputed(
+    JSON.stringify([name, release?.versions, release?.isVendorBuild]),
+    () => new KeysOfRelease(name, registry, release),
+  );
   const { file, names } = indexOfKeys(name, declared, registry, releaseKeys.added);
   const { renamed = {} } = file;
   const context = { name, file, names, releaseKeys, registry, reporter };

@@ -137,11 +137,11 @@ function planEach(
 ): HostPlan[] {
   const { registry, reporter } = source;
   const hasRoles = hosts.some(({ claims }) => claims.length > 0);
-  const planFilesOnce = memoizePlans(source, hasRoles);
+  const filePlanner = new FilePlanner(source, hasRoles);
 
   return hosts.map((host, at) => {
     const { name, address, aliases, index, claims, isExact } = host;
-    const conf = planFilesOnce(name, layers[at] ?? []);
+    const conf = filePlanner.confOf(name, layers[at] ?? []);
     const withoutRoles = {
       name,
       address,
@@ -209,52 +209,62 @@ function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry):
   return new Map(needed);
 }
 
-/** Memoizes `planFiles`, so that hosts with the same configuration layers share files that are validated once. */
-function memoizePlans(source: ClusterSource, hasRoles: boolean) {
-  const ids = new Map<Layer, number>();
-  // Numbers the layers by object identity, in the order in which they are first seen.
-  const idOf = (layer: Layer) => {
-    if (!ids.has(layer)) ids.set(layer, ids.size);
-    return ids.get(layer);
-  };
+/** Plans the files of hosts. Each distinct file is built and validated once, and the hosts that have it share it. */
+class FilePlanner {
+  readonly #ids = new Map<Layer | Span, number>();
+  readonly #firstHostByLayers = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
+  readonly #files = new Map<string, { plan: ConfPlan; origins: FileOrigins }>();
 
-  const firstHostByLayers = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
-  return (host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] => {
+  constructor(
+    private readonly source: ClusterSource,
+    private readonly hasRoles: boolean,
+  ) {}
+
+  confOf(host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] {
+    const { source } = this;
     const files = stack.flatMap((layered) => [...layered]);
-    const key = files.map(([name, { layers }]) => `${name} ${layers.map(idOf)}`).join('\n');
-    const representative = firstHostByLayers.get(key) ?? {
-      name: host,
-      conf: planFiles(host, stack, source),
-    };
-    if (!firstHostByLayers.has(key)) checkEnsembleSize(representative, hasRoles, source);
-    firstHostByLayers.set(key, representative);
+    const key = files.map(([name, { layers }]) => `${name} ${this.#idsOf(layers)}`).join('\n');
+    const representative = this.#firstHostByLayers.getOrInsertComputed(key, () => {
+      const planned = { name: host, conf: this.#planFiles(host, stack) };
+      checkEnsembleSize(planned, this.hasRoles, source);
+      return planned;
+    });
+
     source.origins.set(host, source.origins.get(representative.name)!);
     return representative.conf;
-  };
-}
+  }
 
-function planFiles(
-  host: string,
-  stack: readonly LayeredFiles[],
-  context: ClusterSource,
-): Readonly<Record<string, ConfPlan>> {
-  const origins = new Map<string, FileOrigins>();
-  context.origins.set(host, origins);
+  #planFiles(host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] {
+    const { source } = this;
+    const origins = new Map<string, FileOrigins>();
+    source.origins.set(host, origins);
 
-  const names = new Set(stack.flatMap((files) => [...files.keys()]));
-  const allLayers = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
-  const readContext = { ...context, placeholders: referencedConfKeys(allLayers) };
-  const plans = [...names].map((name) => {
-    const versions = stack.flatMap((files) => files.get(name) ?? []);
-    const layers: readonly Layer[] = versions.flatMap((file) => file.layers);
-    const at = versions.at(-1)?.at as Span;
-    origins.set(
-      name,
-      traceKeyOrigins(context.registry.configurationFiles.get(name)?.definition, layers),
-    );
-    return [name, buildConfFile(name, layers, at, readContext)] as const;
-  });
-  return Object.fromEntries(plans);
+    const names = new Set(stack.flatMap((files) => [...files.keys()]));
+    const allLayers = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
+    const placeholders = referencedConfKeys(allLayers);
+
+    const conf: Record<string, ConfPlan> = {};
+    for (const name of names) {
+      const versions = stack.flatMap((files) => files.get(name) ?? []);
+      const layers = versions.flatMap((version) => version.layers);
+      const { at } = versions.at(-1)!;
+
+      const key = JSON.stringify([name, this.#idsOf([...layers, at]), ...placeholders]);
+      const file = this.#files.getOrInsertComputed(key, () => ({
+        origins: traceKeyOrigins(source.registry.configurationFiles.get(name)?.definition, layers),
+        plan: buildConfFile(name, layers, at, { ...source, placeholders }),
+      }));
+      origins.set(name, file.origins);
+      conf[name] = file.plan;
+    }
+
+    return conf;
+  }
+
+  /** Numbers objects by identity, in the order in which they are first seen. */
+  #idsOf(objects: readonly (Layer | Span)[]): number[] {
+    return objects.map((object) => this.#ids.getOrInsert(object, this.#ids.size));
+  }
 }
 
 /** Asks the plugins for their default configuration, given the roles and the keys that the cluster sets. */

@@ -4,7 +4,7 @@
  */
 
 /** Cache limits: enough for the files of a large cluster, without using much memory. */
-const MAX_TEXTS = 200;
+const MAX_TEXTS = 2_000;
 const MAX_TOTAL_LENGTH = 4_000_000;
 
 /** @param read a pure function; callers must not modify its result */
