@@ -51,7 +51,7 @@ if (pairs !== undefined && !(Number.isInteger(pairs) && pairs > 0))
   exitWithUsage('--pairs needs a positive whole number');
 if (build === undefined && (countsInstructions || pairs))
   exitWithUsage('--instructions and --pairs need --beside-build <dist>');
-if (build !== undefined && !existsSync(join(build, 'core/cli/main.js')))
+if (build !== undefined && !existsSync(join(build, 'cli/main.js')))
   exitWithUsage(`${build} is not the dist directory of a build`);
 
 if (seeds !== undefined) void printWorstCases(Number(seeds));

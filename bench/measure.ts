@@ -80,8 +80,7 @@ export function execute(
   { build, words, exitCode = 0, cwd, env }: Launch,
   [program, ...flags]: readonly string[] = [process.execPath],
 ): string {
-  // Every release has the command at this path.
-  const command = [...flags, join(build, 'core/cli/main.js'), ...words];
+  const command = [...flags, join(build, 'cli/main.js'), ...words];
   const options = { cwd, env: { ...ENVIRONMENT, ...env }, encoding: 'utf8' } as const;
   const { status, error, stdout, stderr } = spawnSync(program!, command, options);
   if (error) throw new Error(`cannot run ${program}: ${error.message}`);

@@ -51,7 +51,7 @@ async function cpuMsPerEdit({ yaml, executor }: WatchCase, build: string): Promi
   edit(0);
 
   const words = ['run', 'edited.yaml', '--watch', '--executor', executor];
-  const watch = spawn(process.execPath, [join(build, 'core/cli/main.js'), ...words], {
+  const watch = spawn(process.execPath, [join(build, 'cli/main.js'), ...words], {
     cwd,
     env: { ...ENVIRONMENT, CI: undefined },
     stdio: ['pipe', 'ignore', 'pipe'],
