@@ -7,6 +7,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { COMMAND_PAIRS, TIMED_COMMANDS, type TimedCommand } from './commands.ts';
 import {
   launchInNewProject,
   ORDINARY_SCENARIOS,
@@ -74,7 +75,7 @@ interface ProjectCommand extends CaseOptions {
   readonly scenarios: readonly string[];
 }
 
-export type BenchCase = Command | CustomCommand | ProjectCommand;
+export type BenchCase = Command | CustomCommand | ProjectCommand | (TimedCommand & CaseOptions);
 
 const merge = (seeds: number, format: 'json' | 'blob'): CustomCommand => ({
   name: `merge: ${seeds} seeds, ${format}`,
@@ -142,6 +143,7 @@ const PAIRS = [
   [RACK_BY_DEFAULT, RACK],
   [STACK_BY_DEFAULT, STACK],
   ...BUSY.map(({ short, long }) => [long, short] as const),
+  ...COMMAND_PAIRS,
 ] as const;
 
 const LABS = ['zk-ensemble', 'ha-hdfs', 'yarn-ha', 'full-stack'].flatMap((folder) =>
@@ -211,6 +213,7 @@ const CASES: readonly BenchCase[] = [
   { name: '100 DataNodes start', yaml: withDataNodes(100), flags: INLINE },
   { name: '300 DataNodes start', yaml: withDataNodes(300), flags: INLINE },
   ...SHOWN_COMMANDS,
+  ...TIMED_COMMANDS,
 ];
 
 /** The arguments of `quorate` for a command. */
@@ -230,6 +233,8 @@ export function casesMatching(pattern: RegExp): BenchCase[] {
 /** @param dist the `dist` folder of the other build. Both builds run the `clusters` next to it, if any. */
 export function launchesOf(benchCase: BenchCase, dist: string): Record<'before' | 'after', Launch> {
   const other = resolve(dist);
+  if ('launch' in benchCase)
+    return { before: benchCase.launch(other), after: benchCase.launch(BUILD) };
   if ('scenarios' in benchCase) {
     const { scenarios } = benchCase;
     return {

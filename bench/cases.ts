@@ -7,9 +7,11 @@ import { spawnSync } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
 import { type AssessFigures, timeAssess } from './assess.ts';
 import { SHOWN_COMMANDS, wordsOf } from './beside-build.ts';
+import { logOf } from './command-inputs.ts';
+import { TIMED_COMMANDS } from './commands.ts';
 import type { Figure } from './figure.ts';
 import { HISTORY_CHECKS } from './histories.ts';
-import { type Measured, measure } from './measure.ts';
+import { type Launch, type Measured, measure } from './measure.ts';
 import { BUILD, CLI } from './places.ts';
 import { CLUSTERS, type ExecutorName, fileOf, load, play } from './play.ts';
 import {
@@ -119,7 +121,10 @@ export const FIGURES: readonly Figure[] = [
   })),
   ...WATCHED_CHECKS,
   ...HISTORY_CHECKS,
-  ...SHOWN_COMMANDS.flatMap((command) => used(command.name, () => wordsOf(command))),
+  ...SHOWN_COMMANDS.flatMap((command) =>
+    used(command.name, () => ({ build: BUILD, words: wordsOf(command) })),
+  ),
+  ...TIMED_COMMANDS.flatMap(({ name, launch }) => used(name, () => launch(BUILD))),
   ...assessed('assess the whole platform', 0),
   ...assessed('assess the whole platform with 200 workers', 195),
 ];
@@ -129,23 +134,16 @@ function figure(name: string, unit: string, more: boolean, measure: () => Promis
   return { name, unit, more, measure };
 }
 
-/** Ordinary lines of a NameNode, and then a known trouble. */
-function logOf(megabytes: number): string {
-  const line =
-    '2026-01-01 10:00:00,000 INFO org.apache.hadoop.hdfs.StateChange: BLOCK* allocate blk_1 for /data/1\n';
-  return `${line.repeat((megabytes * 2 ** 20) / line.length)}NameNode is not formatted.\n`;
-}
-
 function large(name: string, yaml: string): readonly Figure[] {
-  return used(name, () => ['run', fileOf(yaml), '--executor', 'inline']);
+  return used(name, () => ({ build: BUILD, words: ['run', fileOf(yaml), '--executor', 'inline'] }));
 }
 
 /** CPU time and peak memory of one run of a command. */
-function used(name: string, words: () => readonly string[]): readonly Figure[] {
+function used(name: string, launch: () => Launch): readonly Figure[] {
   const once = { repeats: 1, isLong: true };
   let run: Measured | undefined;
   const measured = () => {
-    run ??= measure({ build: BUILD, words: words() });
+    run ??= measure(launch());
     return run;
   };
   return [

@@ -14,6 +14,12 @@ export interface Launch {
   /** Default: 0. */
   readonly exitCode?: number | undefined;
   readonly cwd?: string;
+  /** Runs each time in a new, empty directory instead of `cwd`. For a command that writes files. */
+  readonly isInNewDirectory?: boolean;
+  /** The process gets SIGINT as soon as it prints this. For a command that would go on. */
+  readonly interruptAt?: RegExp;
+  /** A script to run instead of `quorate`. */
+  readonly script?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -31,6 +37,17 @@ const REPORT = `process.on('exit', () => {
   console.error('used', (userCPUTime + systemCPUTime) / 1000, maxRSS / 1024);
 });`;
 
+const interruptionAt = (output: RegExp) => `let interruption;
+for (const stream of [process.stdout, process.stderr]) {
+  const write = stream.write.bind(stream);
+  stream.write = (text, ...rest) => {
+    if (${output}.test(text)) interruption ??= setImmediate(() => process.kill(process.pid, 'SIGINT'));
+    return write(text, ...rest);
+  };
+}`;
+
+const MAX_OUTPUT_BYTES = 2 ** 28;
+
 /** V8 then compiles and collects garbage in the calling thread, at moments that do not depend on the clock. */
 const PREDICTABLE_NODE = [process.execPath, '--predictable', '--hash-seed=1', '--random-seed=1'];
 const CACHEGRIND = ['valgrind', '--tool=cachegrind', '--cache-sim=no', '--smc-check=all-non-file'];
@@ -45,12 +62,15 @@ export const ENVIRONMENT = {
 
 /** The process reports its own CPU time and memory. */
 export function measure(launch: Launch): Measured {
-  const report = `data:text/javascript,${encodeURIComponent(REPORT)}`;
   const startedAt = performance.now();
-  const stderr = execute(launch, [process.execPath, '--import', report]);
+  const stderr = execute(launch, [process.execPath, ...preload(REPORT)]);
   const wallMs = performance.now() - startedAt;
   const [, cpuMs, memoryMb] = /^used (\S+) (\S+)/m.exec(stderr) ?? [];
   return { cpuMs: Number(cpuMs), wallMs, memoryMb: Number(memoryMb) };
+}
+
+function preload(code: string): string[] {
+  return ['--import', `data:text/javascript,${encodeURIComponent(code)}`];
 }
 
 /** Counts the machine instructions of all threads, with a bytecode cache that only this command has filled. */
@@ -77,11 +97,21 @@ function refillCache(launch: Launch, userCache: string): void {
 
 /** Returns the standard error. @throws on another exit code than the expected one, since the command may then have done less work */
 export function execute(
-  { build, words, exitCode = 0, cwd, env }: Launch,
+  launch: Launch,
   [program, ...flags]: readonly string[] = [process.execPath],
 ): string {
-  const command = [...flags, join(build, 'cli/main.js'), ...words];
-  const options = { cwd, env: { ...ENVIRONMENT, ...env }, encoding: 'utf8' } as const;
+  const { build, words, exitCode = 0, env, interruptAt } = launch;
+  const script = launch.script ?? join(build, 'cli/main.js');
+  const interruption = interruptAt ? preload(interruptionAt(interruptAt)) : [];
+  const command = [...flags, ...interruption, script, ...words];
+
+  const cwd = launch.isInNewDirectory ? temporaryDirectory() : launch.cwd;
+  const options = {
+    cwd,
+    env: { ...ENVIRONMENT, ...env },
+    encoding: 'utf8',
+    maxBuffer: MAX_OUTPUT_BYTES,
+  } as const;
   const { status, error, stdout, stderr } = spawnSync(program!, command, options);
   if (error) throw new Error(`cannot run ${program}: ${error.message}`);
   if (status === exitCode) return stderr;

@@ -2,10 +2,11 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { median } from './beside-build.ts';
+import { copyTemplate } from './command-inputs.ts';
 import { PASSING_SCENARIO, readmeScenario } from './everyday.ts';
 import { ENVIRONMENT } from './measure.ts';
 import { BUILD, temporaryDirectory } from './places.ts';
@@ -13,22 +14,49 @@ import { treeCpuMs } from './processes.ts';
 
 export interface WatchCase {
   readonly name: string;
-  readonly yaml: string;
   readonly executor: 'inline' | 'threads';
+  /** Writes the project, and returns the scenario to watch and the file to edit. */
+  readonly create: (directory: string) => { scenario: string; edited: string };
+  /** Returns a file's text after this many edits. */
+  readonly edit: (original: string, count: number) => string;
 }
+
+type Project = Pick<WatchCase, 'create' | 'edit'>;
 
 const EDITS = 9;
 
 export function watchCases(): WatchCase[] {
-  return Object.entries({ passing: PASSING_SCENARIO, readme: readmeScenario() }).flatMap(
-    ([name, yaml]) =>
-      (['inline', 'threads'] as const).map((executor) => ({
-        name: `watch: ${name}, ${executor}`,
-        yaml,
-        executor,
-      })),
+  const projects = {
+    passing: editedScenario(PASSING_SCENARIO),
+    readme: editedScenario(readmeScenario()),
+    plugin: EDITED_PLUGIN,
+  };
+  return Object.entries(projects).flatMap(([name, project]) =>
+    (['inline', 'threads'] as const).map((executor) => ({
+      name: `watch: ${name}, ${executor}`,
+      executor,
+      ...project,
+    })),
   );
 }
+
+function editedScenario(yaml: string): Project {
+  return {
+    create(directory) {
+      writeFileSync(join(directory, 'edited.yaml'), yaml);
+      return { scenario: 'edited.yaml', edited: 'edited.yaml' };
+    },
+    edit: (original, count) => original.replace(/^name: /, `name: ${count} `),
+  };
+}
+
+const EDITED_PLUGIN: Project = {
+  create(directory) {
+    copyTemplate('plugin', directory);
+    return { scenario: 'scenarios/counts-on.yaml', edited: 'src/index.ts' };
+  },
+  edit: (original, count) => `${original}// Edit ${count}.\n`,
+};
 
 /** Alternates between the other build and this one. Returns the medians. */
 export async function watchBesideBuild(watchCase: WatchCase, dist: string, pairs = 1) {
@@ -44,13 +72,13 @@ export async function watchBesideBuild(watchCase: WatchCase, dist: string, pairs
 }
 
 /** The median over the first edits of a new watch, for all its processes together. */
-async function cpuMsPerEdit({ yaml, executor }: WatchCase, build: string): Promise<number> {
+async function cpuMsPerEdit(watchCase: WatchCase, build: string): Promise<number> {
   const cwd = temporaryDirectory();
-  const edit = (count: number) =>
-    writeFileSync(join(cwd, 'edited.yaml'), yaml.replace(/^name: /, `name: ${count} `));
-  edit(0);
+  const { scenario, edited } = watchCase.create(cwd);
+  const original = readFileSync(join(cwd, edited), 'utf8');
+  const edit = (count: number) => writeFileSync(join(cwd, edited), watchCase.edit(original, count));
 
-  const words = ['run', 'edited.yaml', '--watch', '--executor', executor];
+  const words = ['run', scenario, '--watch', '--executor', watchCase.executor];
   const watch = spawn(process.execPath, [join(build, 'cli/main.js'), ...words], {
     cwd,
     env: { ...ENVIRONMENT, CI: undefined },
