@@ -6,7 +6,6 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { defaultExecutor } from '../../../core/workers/default-executor.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { promptAfterFailure } from '../../../features/interactive/shell/after-failure.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
@@ -34,7 +33,7 @@ import { troublesWithExercises } from '../troubles/log-lines.ts';
 export interface ShellFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
   readonly config?: string | boolean;
   readonly start?: string;
-  readonly executor?: 'threads' | 'inline';
+  readonly executor: 'threads' | 'inline';
   /** The control URL of a running `quorate serve` to attach to. */
   readonly attach?: string;
   readonly token?: string;
@@ -42,7 +41,7 @@ export interface ShellFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
 
 export async function shellCommand(path: string, flags: ShellFlags): Promise<number> {
   const page = new CommandOutput(flags.color);
-  await using pool = new RunPool(1);
+  await using pool = new RunPool(1, flags.executor);
   const interruption = new SignalHandler();
   try {
     const choices = { start: flags.start, seed: flags.seed };
@@ -60,7 +59,7 @@ export async function shellCommand(path: string, flags: ShellFlags): Promise<num
       pool.stopAll();
     };
 
-    const code = await session.run(pool, flags.executor ?? defaultExecutor(scenario.cluster));
+    const code = await session.run(pool, flags.executor);
     return interruption.signal ? SIGNAL_EXIT[interruption.signal] : code;
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;

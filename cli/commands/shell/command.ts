@@ -51,11 +51,7 @@ export const addShell: AddCommand = (program, lazy) =>
     .option('--start <stage>', 'the start stage, as in `start:` (default: running)')
     .option('--seed <n>', SEED_HELP, readSeed)
     .option('--param <name=value>', 'set a scenario parameter; can be repeated', readParam)
-    .option(
-      '--executor <kind>',
-      'threads (one per host) or inline (default: threads, or inline for more than 16 hosts)',
-      readExecutor,
-    )
+    .option('--executor <kind>', 'threads (one per host) or inline', readExecutor, 'inline')
     .option('--attach <url>', 'connect to a served cluster by its control address')
     .addOption(tokenOption('the token for the control endpoint'))
     .addHelpText('after', EXAMPLES)
