@@ -4,6 +4,7 @@
  *
  * V8 compiles a function on its first call, so bytecode saved right after loading would cover little. Instead a
  * thread calls `keep` when its work is done, and later threads add what they compiled until the file stops growing.
+ * Of the host threads of a run, only one for each set of roles does so.
  *
  * All of a user's installs share one cache (user-cache.ts), which has an entry, a directory, for each install, Node
  * version, set of V8 flags and kind of thread. Bytecode contains its script's path, by which stack traces tell our

@@ -4,4 +4,6 @@ import type { Machine } from '../simulator/host/machine.ts';
 
 export interface MachineFactory {
   build(specification: unknown, lanes: readonly number[]): Promise<Machine[]>;
+  /** Whether a later run would find the calling thread as good as new. */
+  isThreadReusable(): boolean;
 }

@@ -25,12 +25,14 @@ export interface HostThreadTask {
   readonly specification: unknown;
   readonly lanes: readonly number[];
   readonly progressMemory: SharedArrayBuffer;
+  readonly savesBytecode: boolean;
 }
 
 /** How a `QuorateError` leaves the thread, since a copied error keeps only its message. */
 export type ThreadRefusal = Pick<QuorateError, 'code' | 'parameters' | 'detail'>;
 
-export default async function hostThread(task: HostThreadTask): Promise<void> {
+/** Returns whether a later run may use this thread. */
+export default async function hostThread(task: HostThreadTask): Promise<boolean> {
   // Install the traps before any plugin loads, since a module may keep references to the original functions.
   setCurrentExecutor(undefined);
   const { hostFactory } = (await import(task.hostFactoryUrl)) as {
@@ -54,7 +56,8 @@ export default async function hostThread(task: HostThreadTask): Promise<void> {
   task.mailbox.port.close();
   // Drop the reference to the executor, so that the hosts' memory can be freed.
   setCurrentExecutor(undefined);
-  saveBytecode();
+  if (task.savesBytecode) saveBytecode();
+  return hostFactory.isThreadReusable();
 }
 
 /** Executes look-ahead windows and answers queries until the run ends. */

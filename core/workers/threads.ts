@@ -21,15 +21,15 @@ export interface ThreadsOptions {
   readonly perThread: number;
   readonly progressBoard: ProgressBoard;
   readonly abort?: AbortSignal | undefined;
-  /** True if the hosts' code keeps no state, so that threads can be reused by later runs. */
-  readonly stateless: boolean;
+  /** The threads of these lanes add the code that they have compiled to the bytecode cache. */
+  readonly savingLanes: readonly number[];
 }
 
 /** Idle threads of a finished run, kept because starting threads takes longer than most runs. */
 let idlePool: Piscina | undefined;
 
-function takeThreads(count: number, stateless: boolean): Piscina {
-  if (stateless && idlePool && idlePool.maxThreads >= count) {
+function takeThreads(count: number): Piscina {
+  if (idlePool && idlePool.maxThreads >= count) {
     const pool = idlePool;
     idlePool = undefined;
     return pool;
@@ -63,10 +63,10 @@ export class ThreadsExecutor implements Executor {
   private readonly started: Promise<WindowResult[][]>;
 
   /** Starts the threads, which load their code while the caller prepares the run. */
-  constructor(private readonly options: ThreadsOptions) {
+  constructor(options: ThreadsOptions) {
     const lanes = [...options.hosts.keys()];
     const count = Math.ceil(lanes.length / options.perThread);
-    this.pool = takeThreads(count, options.stateless);
+    this.pool = takeThreads(count);
     for (let at = 0; at < count; at++) {
       const threadLanes = lanes.slice(at * options.perThread, (at + 1) * options.perThread);
       const thread = new HostThread(threadLanes, (lane) => options.hosts.get(lane)!);
@@ -110,8 +110,8 @@ export class ThreadsExecutor implements Executor {
 
   async stop(): Promise<void> {
     for (const { mailbox } of this.threads) mailbox.close();
-    const endedNormally = await Promise.all(this.threads.map((thread) => thread.ended));
-    if (this.options.stateless && endedNormally.every(Boolean)) await giveBack(this.pool);
+    const areReusable = await Promise.all(this.threads.map((thread) => thread.ended));
+    if (areReusable.every(Boolean)) await giveBack(this.pool);
     else await this.pool.destroy();
   }
 }
@@ -120,7 +120,7 @@ export class ThreadsExecutor implements Executor {
 type Receiver<T> = () => T | Promise<T>;
 
 class HostThread {
-  /** Resolves to true if the thread ended normally. */
+  /** Resolves to true if the thread ended normally, and a later run may use it. */
   ended: Promise<boolean> = Promise.resolve(true);
   readonly mailbox: CoordinatorMailbox;
   private readonly task: Pick<HostThreadTask, 'mailbox' | 'lanes'>;
@@ -149,13 +149,14 @@ class HostThread {
       hostFactoryUrl,
       specification,
       progressMemory: progressBoard.shared,
+      savesBytecode: this.lanes.some((lane) => options.savingLanes.includes(lane)),
     };
     const running = pool.run(task, {
       transferList: transferListOf(task.mailbox.port),
       signal: abort,
     });
     this.ended = running.then(
-      () => true,
+      (isReusable: boolean) => isReusable,
       (error: unknown) => {
         this.death = this.toDiedError(error);
         this.rejectAnswer(this.death);

@@ -1,6 +1,7 @@
 /** Runs a scenario under Node, with one thread per host or with all hosts in the current thread. */
 
 import { setImmediate } from 'node:timers/promises';
+import { uniqueBy } from '../../core/base/util/lists.ts';
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import type { PluginSource } from '../../core/plugin/loading/plugin-source.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
@@ -105,7 +106,10 @@ async function createExecutor(
       perThread: count > MAX_HOST_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,
       progressBoard,
       abort,
-      stateless: areBuiltIn(spec.cluster.plugins),
+      // Hosts with the same roles compile much the same code.
+      savingLanes: uniqueBy(spec.cluster.hosts, ({ roles }) => roles.join()).map(
+        ({ index }) => index,
+      ),
     });
   }
 

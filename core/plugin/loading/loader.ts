@@ -21,6 +21,7 @@ import { whileLoading } from '../../workers/traps.ts';
 import type { PluginDefinition } from '../declarations/define.ts';
 import { importFromPackage, importUserModule } from '../user-module.ts';
 import { registerReloader, registerStart } from './fresh-plugin.ts';
+import { trackEffects } from './lasting-effects.ts';
 import { findModuleState } from './module-state.ts';
 import { readPluginCode } from './plugin-code.ts';
 import {
@@ -70,6 +71,7 @@ export async function importPlugin(
   );
   const plugin = validatePlugin(exports.default, resolved);
   const code = readPluginCode(resolved, unique([resolved, ...files, ...filesOfNode]));
+  trackEffects(resolved, code, reload !== undefined);
 
   if (reload) {
     separateAdditions(code, earlierAdditions);
