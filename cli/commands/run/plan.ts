@@ -12,6 +12,7 @@ import { checkCommands, checkKeepLogs, prepareCommands } from './commands.ts';
 import type { Invocation } from './invocation.ts';
 import { selectShard } from './shard.ts';
 import { AffectedRuns, codeFilesOf } from './watch/affected.ts';
+import { isCodeReloadable } from './watch/lasting-code.ts';
 import type { WatchList } from './watch/round.ts';
 
 export interface RunPlan {
@@ -87,6 +88,7 @@ function watchList(
     files: [...new Set([...files, ...code, ...namedFiles.map(({ path }) => path)])],
     code,
     codeDirectories,
+    isCodeReloadable: isCodeReloadable([...registries.keys()]),
     conf: { directories: confDirectories, names: [...new Set(confNames)] },
     inputDirectories: inputs.flatMap(({ directories, images }) => [...directories, ...images]),
     writableFiles: namedFiles.flatMap(({ path, mayBeWritten }) => (mayBeWritten ? path : [])),

@@ -17,6 +17,7 @@ export const NO_FILES: WatchList = {
   files: [],
   code: [],
   codeDirectories: [],
+  isCodeReloadable: false,
   conf: { directories: [], names: [] },
   inputDirectories: [],
   writableFiles: [],
@@ -29,6 +30,7 @@ export class WatchedFiles {
   private files: ReadonlySet<string> = new Set();
   private readonly roots: readonly string[];
   private list = NO_FILES;
+  private hasAddedOrRemovedCode = false;
   private timer: NodeJS.Timeout | undefined;
 
   /** `paths` are the command line's path arguments. New scenario files in those folders also count as changes. */
@@ -43,7 +45,7 @@ export class WatchedFiles {
       ignorePermissionErrors: true,
       ignored: (path) => !this.isWatched(resolve(path)),
     });
-    this.watcher.on('all', (_, path) => this.onFileEvent(resolve(path)));
+    this.watcher.on('all', (event, path) => this.onFileEvent(resolve(path), event === 'change'));
     this.watcher.on('error', (error) =>
       process.stderr.write(`cannot watch all files: ${(error as Error).message}\n`),
     );
@@ -61,6 +63,16 @@ export class WatchedFiles {
 
   get count(): number {
     return this.list.files.length;
+  }
+
+  /**
+   * Whether the changes of code since the last call need a new process. Node remembers which file an import names, so
+   * a new or a removed file always does.
+   */
+  takeNeedForNewProcess(): boolean {
+    const isNeeded = this.hasAddedOrRemovedCode || !this.list.isCodeReloadable;
+    this.hasAddedOrRemovedCode = false;
+    return isNeeded;
   }
 
   private get directories(): string[] {
@@ -123,7 +135,7 @@ export class WatchedFiles {
     );
   }
 
-  private onFileEvent(path: string): void {
+  private onFileEvent(path: string, isEdit: boolean): void {
     const mayBeInput =
       /\.ya?ml$/i.test(path) ||
       this.isCode(path) ||
@@ -132,6 +144,7 @@ export class WatchedFiles {
     if (!this.files.has(path) && (!mayBeInput || isInKeptRun(path))) return;
 
     this.changed.add(path);
+    if (!isEdit && this.isCode(path)) this.hasAddedOrRemovedCode = true;
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
       const changed = [...this.changed];
@@ -148,6 +161,7 @@ function joinLists(earlier: WatchList, latest: WatchList): WatchList {
     files: join(({ files }) => files),
     code: join(({ code }) => code),
     codeDirectories: join(({ codeDirectories }) => codeDirectories),
+    isCodeReloadable: earlier.isCodeReloadable && latest.isCodeReloadable,
     conf: {
       directories: join(({ conf }) => conf.directories),
       names: join(({ conf }) => conf.names),

@@ -40,8 +40,9 @@ class Watch {
     if (message.kind === 'files') this.files.setFiles(message.list);
     if (message.kind === 'verdicts') this.state.verdicts = message.verdicts;
   });
-  /** Set when code or settings may have changed, which only a new process is sure to see. */
+  /** Set after a change that only a new process is sure to see, such as one of the settings. */
   private needsNewProcess = false;
+  private hasNewCode = false;
   private args: readonly string[] = this.originalArgs;
   private requestedArgs: readonly string[] | undefined;
   private readonly state = {
@@ -86,6 +87,10 @@ class Watch {
     this.requestedArgs = this.originalArgs;
 
     while (this.exitCode === undefined) {
+      // Decide this between rounds, when the process has reported on all the code that it has loaded.
+      if (this.hasNewCode && this.files.takeNeedForNewProcess()) this.needsNewProcess = true;
+      this.hasNewCode = false;
+
       if (this.needsNewProcess) {
         await this.rounds.close();
         this.needsNewProcess = false;
@@ -152,7 +157,8 @@ class Watch {
     this.state.changedPaths.push(...files);
     if (hasNewSettings) this.state.restarts++;
     if (hasNewCode) this.state.codeChanges++;
-    if (hasNewSettings || hasNewCode) this.needsNewProcess = true;
+    this.needsNewProcess ||= hasNewSettings;
+    this.hasNewCode ||= hasNewCode;
     this.runAffected(this.requestedArgs ?? this.args);
   }
 

@@ -9,6 +9,8 @@ export interface WatchList {
   readonly code: readonly string[];
   /** Plugin folders, in which any code change counts. */
   readonly codeDirectories: readonly string[];
+  /** Whether the process of the round would see an edit of that code, and keep nothing of the old version. */
+  readonly isCodeReloadable: boolean;
   /** A new file with one of these names, in one of these folders, would become part of a cluster. */
   readonly conf: { readonly directories: readonly string[]; readonly names: readonly string[] };
   /** Volumes and images, in which any change counts. */

@@ -153,7 +153,7 @@ test.each([
   expect(watching.roundProcess).toBeUndefined();
 });
 
-test('new code, new settings and `r` get a new process, and the other keys do not', async () => {
+test('an edit of a plugin that uses globals, new settings and `r` get a new process, and the other keys do not', async () => {
   write('edited.yaml', `${SCENARIOS.tally}\n`);
   watching = new Watching(folder, 'edited.yaml', '--executor', 'inline');
   await watching.round();
@@ -169,3 +169,45 @@ test('new code, new settings and `r` get a new process, and the other keys do no
   expect(await restartsAfter(() => write('counter.ts', `${COUNTER}\n`))).toBe(true);
   expect(await restartsAfter(() => write('quorate.config.yaml', 'bail: true\n'))).toBe(true);
 });
+
+const GREETER = `import { definePlugin, programHeader } from 'quorate/plugin';
+import { first } from './first.ts';
+import { second } from './second.mjs';
+export default definePlugin({
+  name: 'greeter',
+  summary: 'Prints the words of its modules',
+  image: { bare: () => ({ '/usr/bin/greet': { text: programHeader('greet'), executable: true } }) },
+  commands: { greet: { summary: 'greets', usage: 'greet', main(sys) { sys.print(first + second); return 0; } } },
+});
+`;
+
+test.each(['inline', 'threads'])(
+  '%s: an edit of a plugin keeps the process, unless the old code may have changed it',
+  async (executor) => {
+    write('greeter.ts', GREETER);
+    write('first.ts', 'export const first = "a";\n');
+    write('second.mjs', 'export const second = "b";\n');
+    write(
+      'edited.yaml',
+      `cluster: { hosts: [m1], plugins: [./greeter.ts] }\nstart: bare
+timeline: [{ host: m1, run: greet, expect: nothing }]\n`,
+    );
+    watching = new Watching(folder, 'edited.yaml', '--executor', executor);
+    await watching.round();
+
+    const restartsAfter = async (file: string, text: string, printed: string) => {
+      const { pid } = watching!.roundProcess!;
+      write(file, text);
+      expect(await watching!.round()).toContain(printed);
+      return watching!.roundProcess!.pid !== pid;
+    };
+    expect(await restartsAfter('first.ts', 'export const first = "one-";', 'one-b')).toBe(false);
+    expect(await restartsAfter('second.mjs', 'export const second = 2;', 'one-2')).toBe(false);
+
+    const usesRound = 'export const first = "rounded-" + Math.round(1.4);';
+    const patchesRound = `Math.round = Math.ceil; ${usesRound}`;
+    expect(await restartsAfter('first.ts', patchesRound, 'rounded-22')).toBe(false);
+    expect(await restartsAfter('first.ts', usesRound, 'rounded-12')).toBe(true);
+    expect(await restartsAfter('added.ts', 'export {};', 'rounded-12')).toBe(true);
+  },
+);
