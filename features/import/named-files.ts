@@ -1,6 +1,6 @@
 /** Puts files of the source at the paths by which its configuration names them, such as a JAAS file or a list of hosts. */
 
-import { basename, posix } from 'node:path';
+import { basename, dirname, posix } from 'node:path';
 import {
   type Assumption,
   stated,
@@ -28,6 +28,7 @@ export class NamedFiles {
   readonly #missing = new Map<string, PluginDefinition>();
   /** The paths for which several different files fit equally well, each with the names of these. */
   readonly #ambiguous = new Map<string, readonly string[]>();
+  readonly #confDirectories: ReadonlySet<string>;
 
   constructor(
     private readonly input: ImportInput,
@@ -35,7 +36,11 @@ export class NamedFiles {
     private readonly hosts: HostRegistry,
     private readonly plugins: readonly PluginDefinition[],
     private readonly systems: PluginCatalog,
-  ) {}
+  ) {
+    this.#confDirectories = new Set(
+      reading.copies.flatMap(({ path }) => (path ? dirname(path) : [])),
+    );
+  }
 
   /** Adds the named files to the draft, then those that they name in turn. @throws ImportAborted */
   async addTo(draft: DraftLoader, source: ImportSource): Promise<DraftHostFiles> {
@@ -112,8 +117,8 @@ export class NamedFiles {
   #place(path: string, { layers }: DraftLoader): boolean {
     const name = posix.basename(path);
     const candidates = this.input.paths.filter((other) => basename(other) === name);
-    const ownedBy = (host?: DiscoveredHost) =>
-      candidates.filter((other) => this.#ownerOf(other) === host);
+    const candidatesByOwner = Map.groupBy(candidates, (other) => this.#ownerOf(other));
+    const ownedBy = (host?: DiscoveredHost) => candidatesByOwner.get(host) ?? [];
     const hostFiles = this.hosts.all.flatMap((host) => {
       const hostFile = mountedAt(path, host) ?? this.#bestFor(path, ownedBy(host));
       return hostFile ? { ...hostFile, host: host.name } : [];
@@ -145,13 +150,10 @@ export class NamedFiles {
 
   /** Prefers the file whose folders end like those of the named path, then one beside the configuration. */
   #bestFor(named: string, candidates: readonly string[]): FileContent | undefined {
-    const { input, reading } = this;
-    const directoryOf = (path: string) => posix.dirname(input.nameOf(path));
+    const { input } = this;
     const ranked = candidates.flatMap((path) => {
       const text = input.text(path);
-      const isBeside = reading.copies.some(
-        (copy) => copy.path && directoryOf(copy.path) === directoryOf(path),
-      );
+      const isBeside = this.#confDirectories.has(dirname(path));
       const rank = 2 * equalLastParts(named, input.nameOf(path)) + Number(isBeside);
       return text === undefined ? [] : { path, text, rank };
     });
