@@ -7,6 +7,7 @@
  * `--beside-software` measures only scenarios on the real ZooKeeper, Hadoop and HBase.
  * `--beside-build <dist>` only compares CPU time and memory with another build, in `--pairs <n>` of runs.
  * With `--instructions` it compares instruction counts instead, and exits with 1 if a case has grown too much.
+ * With `--shipped <seed>` it compares the cost of strict mode on a sample of files, also for `--executor inline`.
  * `--worst-cases <seeds>` checks the cells of `assess`, for `--cluster <path>` or two of ours.
  * Figures of two machines cannot be compared, ratios on one can.
  */
@@ -24,6 +25,7 @@ import { FIGURES } from './cases.ts';
 import { DOCUMENTED_NAMES } from './documented.ts';
 import { compareInstructions } from './instructions.ts';
 import { CLI, SOURCES } from './places.ts';
+import { type StrictCost, strictCostBeside } from './strict-cost.ts';
 import { watchBesideBuild, watchCases } from './watch.ts';
 import { checkWorstCases } from './worst-cases.ts';
 
@@ -45,17 +47,19 @@ const figures: Record<string, number> = {};
 const build = optionOf('--beside-build');
 const only = optionOf('--only');
 const seeds = optionOf('--worst-cases');
+const shippedSeed = optionOf('--shipped');
 const pairs = process.argv.includes('--pairs') ? Number(optionOf('--pairs')) : undefined;
 const countsInstructions = process.argv.includes('--instructions');
 if (pairs !== undefined && !(Number.isInteger(pairs) && pairs > 0))
   exitWithUsage('--pairs needs a positive whole number');
-if (build === undefined && (countsInstructions || pairs))
-  exitWithUsage('--instructions and --pairs need --beside-build <dist>');
+if (build === undefined && (countsInstructions || pairs || shippedSeed))
+  exitWithUsage('--instructions, --pairs and --shipped need --beside-build <dist>');
 if (build !== undefined && !existsSync(join(build, 'cli/main.js')))
   exitWithUsage(`${build} is not the dist directory of a build`);
 
 if (seeds !== undefined) void printWorstCases(Number(seeds));
 else if (build === undefined) void compareWithFile();
+else if (shippedSeed !== undefined) printStrictCost(build, Number(shippedSeed));
 else if (countsInstructions) process.exitCode = compareInstructions(build, only) ? 0 : 1;
 else void compareWithBuild(build);
 
@@ -75,6 +79,18 @@ async function printWorstCases(seeds: number): Promise<void> {
       process.stdout.write(`${lines.join('\n  ')}\n`);
     }
   }
+}
+
+function printStrictCost(dist: string, seed: number): void {
+  const executor = optionOf('--executor');
+  const costs = strictCostBeside(dist, seed, executor ? ['--executor', executor] : []);
+  const describe = ({ strictMs, plainMs }: StrictCost['total']) =>
+    `${(strictMs / plainMs).toFixed(2)}x (${format(strictMs)} ms against ${format(plainMs)} ms)`;
+
+  for (const [build, { total, worst }] of Object.entries(costs))
+    process.stdout.write(
+      `${build}: strict mode takes ${describe(total)}, and ${describe(worst)} for ${worst.file}\n`,
+    );
 }
 
 async function compareWithBuild(dist: string): Promise<void> {
