@@ -289,9 +289,10 @@ export interface FaultWorld extends CheckWorld {
   restart(process: ProcessView): void;
   /**
    * Switches a host's power on or off. With `tears`, the power fails partway through each file's last unsynced
-   * append. If several faults have switched the host off, it comes back when the last of them switches it on.
+   * append. Otherwise, with `dropsUnsynced`, no unsynced write survives. If several faults have switched the host off,
+   * it comes back when the last of them switches it on.
    */
-  power(host: string, on: boolean, tears?: boolean): void;
+  power(host: string, on: boolean, tears?: boolean, dropsUnsynced?: boolean): void;
   /**
    * Stops a host's processes gracefully, syncs its disk and powers it off. The step waits until this is done. Unless the
    * step sets `for`, the fault ends a minute later. The fault's `end` method must power the host on.

@@ -144,8 +144,11 @@ export interface Host {
   readonly callLog: CallRecorder;
   readonly powered: boolean;
   powerOn(): void;
-  /** @param tearingFault the id of the fault, if it is to tear the last writes */
-  powerOff(tearingFault?: string): void;
+  /**
+   * @param tearingFault the id of the fault, if it is to tear the last writes
+   * @param dropsUnsynced whether the disk keeps none of the unsynced writes, instead of a random part
+   */
+  powerOff(tearingFault?: string, dropsUnsynced?: boolean): void;
   changeClock(offsetMs: number | undefined, ratePpm: number | undefined): void;
   random(label: string): RandomStream;
   /** Runs `run` as the process: now if the current event has not woken a process yet, else in a new event. */

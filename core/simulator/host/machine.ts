@@ -204,13 +204,15 @@ export class Machine implements Host {
     for (const service of this.options.services) this.table.startService(service, [service]);
   }
 
-  powerOff(tearingFault?: string): void {
+  powerOff(tearingFault?: string, dropsUnsynced = false): void {
     if (!this.powered) return;
     this.powered = false;
     this.table.endAll();
 
     const tears = tearingFault !== undefined;
-    const { damaged, fileTears } = this.optionalSyncs.during(() => this.disk.crash(tears));
+    const { damaged, fileTears } = this.optionalSyncs.during(() =>
+      this.disk.crash(tears, dropsUnsynced),
+    );
     if (tears) annotateTear(this.lane, { fault: tearingFault, files: fileTears });
 
     const unsynced = damaged.map((name) => `${UNSYNCED_PREFIX}${name}`);

@@ -94,7 +94,7 @@ export class FaultInjector extends StepView implements FaultWorld {
     this.restarted.push(process);
   }
 
-  power(host: string, on: boolean, tears = false): void {
+  power(host: string, on: boolean, tears = false, dropsUnsynced = false): void {
     const { poweredOff, powerVictimsOf } = this.sources.faultState;
     if (on) {
       const mayPowerOn = poweredOff.release(host, this.id);
@@ -103,7 +103,12 @@ export class FaultInjector extends StepView implements FaultWorld {
       poweredOff.hold(host, this.id, true);
       powerVictimsOf.getOrInsertComputed(this.id, () => []).push(host);
     }
-    this.sendTo(host, { verb: 'power', on, ...(tears && { tearingFault: this.id }) });
+    this.sendTo(host, {
+      verb: 'power',
+      on,
+      ...(tears && { tearingFault: this.id }),
+      ...(dropsUnsynced && { dropsUnsynced }),
+    });
   }
 
   reboot(host: string): void {

@@ -20,6 +20,10 @@ export const powerOff = defineFault({
       optional: true,
     }),
     synced: SYNCED_OPTION,
+    'drop-unsynced': t.bool({
+      about: 'the disk keeps none of the unsynced writes, instead of a part that the seed picks',
+      optional: true,
+    }),
   },
   example: { fault: 'power-off', host: 'm2', for: '30s' },
   draw: (random) => ({ host: random.host() }),
@@ -29,16 +33,22 @@ export const powerOff = defineFault({
     return msg`[already-powered-off] ${hosts[0]} is already powered off`;
   },
   // This only informs, since a matrix may vary `synced`.
-  ignoredOptions({ torn, synced }) {
-    const why = msg`[synced-leaves-nothing] \`synced\` leaves no unsynced data`;
-    return torn && synced ? [{ option: 'torn', why, isMinor: true }] : [];
+  ignoredOptions(options) {
+    if (options.synced) {
+      const why = msg`[synced-leaves-nothing] \`synced\` leaves no unsynced data`;
+      const losses = (['torn', 'drop-unsynced'] as const).filter((option) => options[option]);
+      return losses.map((option) => ({ option, why, isMinor: true }));
+    }
+
+    const why = msg`[torn-keeps-earlier-writes] \`torn\` keeps the writes before the one that it tears`;
+    return options.torn && options['drop-unsynced'] ? [{ option: 'drop-unsynced', why }] : [];
   },
   tornHosts: (world, { host, torn, synced }) =>
     torn && !synced ? world.hosts(host).filter((name) => world.isPowered(name)) : [],
-  begin(world, { host, torn, synced }) {
+  begin(world, { host, torn, synced, 'drop-unsynced': dropsUnsynced }) {
     for (const name of world.hosts(host)) {
       if (synced) world.writeBack(name);
-      world.power(name, false, torn);
+      world.power(name, false, torn, dropsUnsynced);
     }
   },
   end(world, { host }) {

@@ -12,7 +12,12 @@ export const reboot = defineFault({
   // Storms stop daemons and cut the power in separate steps.
   draw: () => undefined,
   noEffect: (world, { host }) =>
-    powerOff.noEffect!(world, { host, torn: undefined, synced: undefined }),
+    powerOff.noEffect!(world, {
+      host,
+      torn: undefined,
+      synced: undefined,
+      'drop-unsynced': undefined,
+    }),
   begin(world, { host }) {
     for (const name of world.hosts(host)) world.reboot(name);
   },

@@ -59,7 +59,12 @@ export type HostCommand =
     }
   | { readonly verb: 'change-start'; readonly program: string; readonly change: StartChange }
   | { readonly verb: 'signal'; readonly pid: number; readonly signal: Signal }
-  | { readonly verb: 'power'; readonly on: boolean; readonly tearingFault?: string }
+  | {
+      readonly verb: 'power';
+      readonly on: boolean;
+      readonly tearingFault?: string;
+      readonly dropsUnsynced?: true;
+    }
   | { readonly verb: 'link'; readonly rule: LinkRule }
   | { readonly verb: 'unlink'; readonly id: string }
   | { readonly verb: 'address'; readonly change: AddressChange }

@@ -82,7 +82,9 @@ export class HostControl {
         return process && table.signal(process, control.signal);
       }
       case 'power':
-        return control.on ? machine.powerOn() : machine.powerOff(control.tearingFault);
+        return control.on
+          ? machine.powerOn()
+          : machine.powerOff(control.tearingFault, control.dropsUnsynced);
       case 'link':
         return net.links.add(control.rule);
       case 'unlink':

@@ -510,7 +510,7 @@ export class DiskDevice {
    * Returns the names of the files that lose data, the most recently changed first, and with `tears`, what became
    * of each file's unsynced writes. Disposable files do not count.
    */
-  crash(tears = false): { damaged: string[]; fileTears: FileTear[] } {
+  crash(tears = false, dropsUnsynced = false): { damaged: string[]; fileTears: FileTear[] } {
     this.powerEpoch++;
     for (const device of [this.root, ...this.mounts.values()]) {
       device.waiting = [];
@@ -518,7 +518,8 @@ export class DiskDevice {
     }
     this.used = this.systemBytes;
 
-    const draw = survivorDraw(this.losses, { isIsolated: this.options.isolated === true, tears });
+    const keepsNone = dropsUnsynced || this.options.isolated === true;
+    const draw = survivorDraw(this.losses, { keepsNone, tears });
     const damaged: [string, File][] = [];
     const fileTears: FileTear[] = [];
     const deviceOf = this.devicesOfFiles();

@@ -45,13 +45,13 @@ export interface PowerLoss {
 /**
  * Returns the `draw` for {@link VolatileFile.losePower}. Each seed normally keeps another part of the unsynced writes.
  * Real runs are too slow to try many seeds, so an isolated disk keeps none, unless it is to tear one. A simulation of
- * the same cluster does likewise, so that the two can be compared.
+ * the same cluster does likewise, so that the two can be compared, and so does the fault's `drop-unsynced` option.
  */
 export function survivorDraw(
   random: RandomStream,
-  { isIsolated, tears }: { isIsolated: boolean; tears: boolean },
+  { keepsNone, tears }: { keepsNone: boolean; tears: boolean },
 ): (max: number) => number {
-  return (max) => (isIsolated && !tears ? 0 : random.int(0, max));
+  return (max) => (keepsNone && !tears ? 0 : random.int(0, max));
 }
 
 /** `Copy` is the type of the second content. */

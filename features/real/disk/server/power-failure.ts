@@ -163,7 +163,7 @@ export class PowerFailure {
     const tears = this.damage !== 'plain';
     const halvesRecord = this.damage === 'fixed-tear' && file.endsWithShortAppend();
     if (fileSystem && !halvesRecord) return file.cutByPages(this.survivalOf(file));
-    return file.cut(survivorDraw(random, { isIsolated: true, tears }), 0, tears);
+    return file.cut(survivorDraw(random, { keepsNone: true, tears }), 0, tears);
   }
 
   private survivalOf(file: StoredFile): Survival {

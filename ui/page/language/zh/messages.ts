@@ -1951,6 +1951,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'tear-divides-sector': '文件 {1} 中最后一条记录的字节数是 512 的约数，这样的记录不会跨越两个扇区',
   'tear-in-first-sector': '对 {1} 的最后一次写入位于它的第一个扇区（512 字节）之内',
   'tear-not-an-append': '对 {1} 的最后一次写入不是追加',
+  'torn-keeps-earlier-writes': '`torn` 会保留被撕裂的那次写入之前的写入',
   'synced-leaves-nothing': '`synced` 不会留下未同步的数据',
   'holds-no-recipe-lock': '{1} 既不是 `lock-user`，也不是 `master-candidate`',
   'writes-not-seen': '会在打印一行之后才触发该故障，因为它的写操作不可见',
