@@ -31,6 +31,10 @@ export interface RunCoverage {
   readonly sharedRoles: readonly string[];
   /** Each fault with the daemon state it hit: `kill: active NameNode`, `kill: beside a looking QuorumPeerMain`. */
   readonly pairs: readonly string[];
+  /** The kinds of event that occurred during the whole run, including setup. */
+  readonly events: readonly string[];
+  /** Those of `events` that a daemon emitted. */
+  readonly daemonEvents: readonly string[];
   /** The paths of the steps whose faults were injected. */
   readonly struck: readonly string[];
   readonly longestFaultMs: number;
@@ -87,6 +91,8 @@ export class CoverageReader {
   private readonly transitions = new Map<string, RunCoverage['transitions'][number]>();
   private readonly states = new Map<string, RunCoverage['states'][number]>();
   private readonly pairs = new Set<string>();
+  private readonly events = new Set<string>();
+  private readonly daemonEvents = new Set<string>();
   private readonly injected: string[] = [];
   private readonly moments = new Map<string, EventAfterStep>();
   private readonly choices: RunCoverage['choices'][number][] = [];
@@ -110,6 +116,8 @@ export class CoverageReader {
       states: [...this.states.values()],
       finalStates: [...this.daemons.values()].map(({ role, state }) => [role, state]),
       pairs: [...this.pairs],
+      events: [...this.events],
+      daemonEvents: [...this.daemonEvents],
       struck: this.injected,
       longestFaultMs: longestFaultMs(trace, this.sources.cluster),
       moments: [...this.moments.values()],
@@ -119,6 +127,7 @@ export class CoverageReader {
 
   private apply(record: TraceRecord): void {
     const { kind, data, lane, pid, time } = record;
+    this.events.add(kind);
     if (kind === 'timeline/step') {
       const path = String(data.path);
       if (!isSetupPath(path) && this.sources.stepAt(path)?.verb !== 'wait')
@@ -149,6 +158,7 @@ export class CoverageReader {
     const state = kind === EVENT_KIND.state ? String(data.state) : undefined;
     const next = kind === EVENT_KIND.exited ? ENDED_STATE : state;
 
+    this.daemonEvents.add(kind);
     // Record the state even if unchanged: a role may itself report a state named `starting` or `ended`.
     if (state !== undefined) this.states.set(`${role} ${state}`, [role, state]);
     if (kind === EVENT_KIND.exited) this.daemons.delete(processKey(lane, pid));

@@ -1,13 +1,16 @@
-/** Counts the states, transitions, kinds of faults and points that storms have reached. */
+/** Counts the states, transitions, events, kinds of faults and points that storms have reached. */
 
 import { unique } from '../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { ENDED_STATE, type RunCoverage, STARTING_STATE } from '../../core/trace/coverage.ts';
 import { pointName } from './chain/link.ts';
-import type { Counts, Coverage, PointCounts } from './exploration.ts';
+import type { Counts, Coverage, EventCounts, PointCounts } from './exploration.ts';
+import { customEvents } from './storm/event-crashes.ts';
+import { CRASHES } from './storm/round.ts';
 import { drawnFaults, type Storm, type StormAction, stormFaults } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
+type StormLink = NonNullable<StormAction['link']>;
 type Tree = { readonly [key: string]: number | Tree };
 
 export function zeros(names: readonly string[]): Counts {
@@ -15,7 +18,8 @@ export function zeros(names: readonly string[]): Counts {
 }
 
 /** Returns a coverage with every declared item at 0. */
-export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): Coverage {
+export function emptyCoverage(subject: ScenarioUnderTest): Coverage {
+  const { cluster, registry, kinds } = subject;
   const roles = [...registry.roles].filter(([role]) =>
     cluster.hosts.some(({ roles }) => roles.includes(role)),
   );
@@ -41,11 +45,13 @@ export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): 
     kinds: zeros(kinds),
     pairs: {},
     points: {},
+    events: eventCoverage(subject, { events: [], daemonEvents: [] }, []),
   };
 }
 
 export function stormCoverage(
   storm: Storm,
+  subject: ScenarioUnderTest,
   result: ScenarioResult,
   coverage: RunCoverage,
 ): Coverage {
@@ -74,6 +80,7 @@ export function stormCoverage(
     pairs: ones(coverage.pairs),
     tears: ones(coverage.tears ?? []),
     points: pointCoverage(coverage, hitLinks),
+    events: eventCoverage(subject, coverage, crashedPoints(effective, hitLinks)),
     opening: ones(hitLinks.length === links.length ? struckOpenings : []),
     combinations: ones(combination && isCombinationTried ? [combination] : []),
   };
@@ -103,7 +110,31 @@ function onesByRole(rows: readonly (readonly string[])[]): Record<string, Counts
   return counts;
 }
 
-function pointCoverage(coverage: RunCoverage, hits: readonly NonNullable<StormAction['link']>[]) {
+function eventCoverage(
+  subject: ScenarioUnderTest,
+  { events, daemonEvents }: Pick<RunCoverage, 'events' | 'daemonEvents'>,
+  crashed: readonly string[],
+): Record<string, EventCounts> {
+  const countsOf = (event: string): EventCounts => ({
+    seen: Number(events.includes(event)),
+    seenInDaemon: Number(daemonEvents.includes(event)),
+    crashed: Number(crashed.includes(event)),
+  });
+  return Object.fromEntries(customEvents(subject).map((event) => [event, countsOf(event)]));
+}
+
+/** The names of the points at which the daemon that reached them, and not its peer, was killed or lost power. */
+function crashedPoints(effective: readonly StormAction[], hits: readonly StormLink[]): string[] {
+  const crashes = effective.filter(({ kind }) => CRASHES.some((crash) => crash === kind));
+
+  return crashes.flatMap(({ step, link, victims = [] }) => {
+    if (step.after?.event) return step.after.event;
+    if (!link || !hits.includes(link)) return [];
+    return victims.some(({ hosts }) => hosts.includes(link.host!)) ? link.point : [];
+  });
+}
+
+function pointCoverage(coverage: RunCoverage, hits: readonly StormLink[]) {
   const points: Record<string, Record<string, PointCounts>> = {};
   const mark = (role: string, name: string, hit: number) => {
     points[role] ??= {};

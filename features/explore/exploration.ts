@@ -160,6 +160,8 @@ export interface Coverage {
   readonly combinations?: Counts;
   /** Counts by storm of the opening, such as `pause of follower Broker`. 0 means that it did not run, or injected no fault. */
   readonly opening?: Counts;
+  /** By event of the user's plugins. Empty for real processes, and absent in reports up to 0.1.10. */
+  readonly events?: Readonly<Record<string, EventCounts>>;
   /** Counts by what `torn` did to unsynced writes: `torn`, or a reason why not, such as `divides-sector`. */
   readonly tears?: Counts;
   /** For a matrix with real processes: counts by the number of the scenario, from 1. */
@@ -169,6 +171,14 @@ export interface Coverage {
 export interface PointCounts {
   readonly seen: number;
   readonly hit: number;
+}
+
+export interface EventCounts {
+  readonly seen: number;
+  /** The storms in which a daemon emitted the event, and not only a client. */
+  readonly seenInDaemon: number;
+  /** The storms in which a kill or a power failure struck the daemon at the event. */
+  readonly crashed: number;
 }
 
 export type Counts = Readonly<Record<string, number>>;

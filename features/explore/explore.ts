@@ -169,7 +169,9 @@ class Explorer {
     for (const [index, guide] of this.guides.entries()) {
       const { isReal, firstRuns } = trials.subjects[index]!;
       const { storm, output } = firstRuns[0]!;
-      const trial = await (isReal ? trials.trialOf(storm, output) : trials.run(guide.calm()));
+      const trial = await (isReal
+        ? trials.trialOf(storm, output)
+        : trials.run(guide.calm(this.options)));
       await this.judge(CALM_RUN, await this.diagnose(trial));
       // Only the run shows whether there is a call for a fault to hit.
       const { passed, interrupted } = trial.result;
@@ -436,13 +438,14 @@ class Explorer {
   private async record(number: number, { trial, diagnoses }: Outcome): Promise<void> {
     const { storm, result, coverage } = trial;
     const guide = this.guides[storm.subject]!;
+    const subject = this.trials.subjects[storm.subject]!;
     const isStorm = number > CALM_RUN;
     if (isStorm) this.judgedStorms.add(number);
     if (isStorm && this.coverage.scenarios)
       this.coverage = withStormIn(storm.subject, this.coverage);
     if (!result.passed) this.failed++;
     if (coverage)
-      this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
+      this.coverage = addCoverage(this.coverage, stormCoverage(storm, subject, result, coverage));
     this.longestFaultMs = Math.max(this.longestFaultMs, coverage?.longestFaultMs ?? 0);
 
     const learnsPoints = number === CALM_RUN || this.options.isGuided;

@@ -41,7 +41,7 @@ export interface Trial extends RealEvidence {
   readonly isDetailed?: boolean;
 }
 
-/** The event limit suits a storm of this length, and grows with a longer outage or a swarm storm. */
+/** The event limit suits a storm of this length, and grows with a longer one. */
 const USUAL_STORM_MS = 180_000;
 
 /** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
@@ -55,7 +55,8 @@ export function buildStormCluster(
   );
   const layers = [...[...distinctConfTexts].map((text) => JSON.parse(text)), ...keys];
 
-  const lengthMs = kind === 'swarm' ? USUAL_STORM_MS + totalWaitUs(actions) / 1_000 : outageMs;
+  const waitMs = totalWaitUs(actions) / 1_000;
+  const lengthMs = kind === 'swarm' ? USUAL_STORM_MS + waitMs : Math.max(outageMs, waitMs);
   const events = Math.ceil(subject.maxEvents * Math.max(1, lengthMs / USUAL_STORM_MS));
   const limits = isLimited ? [{ limits: { events } }] : [];
 

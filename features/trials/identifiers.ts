@@ -107,6 +107,7 @@ export const OPENING_NAMES = {
   onHost: (storm: string, host: string) => `${storm} on ${host}`,
   killAfterCommand: (command: string, role: string) => `${command}, then kill of ${role}`,
   round: (pattern: string, role: string) => `round ${pattern} of ${role}`,
+  crash: (fault: string, event: string, role: string) => `${fault} at ${event} of ${role}`,
   outage: (fault: string, event: string, role: string) => `long ${fault} at ${event} of ${role}`,
   inMatrix: (storm: string, index: number) => `${storm} in scenario ${index + 1}`,
 };

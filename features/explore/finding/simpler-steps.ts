@@ -63,7 +63,7 @@ function removableOptions(
   });
 }
 
-/** Replaces `before` or `after`, and the wait for it, by nothing, or else by a delay of about the same length. */
+/** Replaces `before` or `after`, and the wait for it, by nothing, or a call by a delay of about the same length. */
 async function dropTrigger(best: SmallestStorm, at: number): Promise<void> {
   const { storm, result } = best.trial;
   const fault = storm.actions[at]!;
@@ -73,6 +73,9 @@ async function dropTrigger(best: SmallestStorm, at: number): Promise<void> {
   const isAwaited = fault.link !== undefined && storm.actions[at + 1]?.link === fault.link;
   const actions = storm.actions.toSpliced(at, isAwaited ? 2 : 1, plainFault);
   if ((await best.tryChange({ actions })) || !isAwaited) return;
+
+  // An event tells the reader what has to happen first, and a delay does not.
+  if (fault.step.after?.event) return;
 
   // A delay to the millisecond would still hit the call, but hide that the call matters.
   const wait = result.steps.find(({ path }) => path === `${at + 2}`);

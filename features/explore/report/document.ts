@@ -29,6 +29,7 @@ import { EXPLORATION_SCHEMA, type Exploration, type StormFinding, WAIVED } from 
 import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
 import { coverageBlocks } from './coverage-blocks.ts';
+import { describeUntestedEvents } from './events.ts';
 import { describeIncompleteCases, describeOpening, describeUnfinishedOpening } from './opening.ts';
 import { describeUntornWrites } from './torn-writes.ts';
 
@@ -48,6 +49,7 @@ export function explorationDocument(
     'Progress',
     list([
       ...describeOpening(exploration),
+      ...describeUntestedEvents(exploration.coverage),
       ...progressOf(exploration),
       ...describeLongestFault(exploration),
       ...describeUntornWrites(exploration.coverage),

@@ -1,9 +1,9 @@
-/** Lists the storms with which every search begins: single faults, one round of each pattern, and outages at events. */
+/** Lists the storms with which every search begins: single faults, one round of each pattern, and faults at events. */
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { areBuiltIn } from '../../../core/plugin/loading/reserved.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { SHORT_WATCH_US } from '../../../core/timeline/watch/durations.ts';
 import type { Point } from '../../../core/trace/point.ts';
 import { OPENING_NAMES } from '../../trials/identifiers.ts';
@@ -13,6 +13,7 @@ import { arrangeRealOpening } from '../real/opening.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { mayInject, obeysRules } from './budget.ts';
 import { repairWaitOf, withEnding, withEndingAfter } from './ending.ts';
+import type { EventCrash } from './event-crashes.ts';
 import { outageLengthMs, singleFaultMs } from './outages.ts';
 import { untilFailover } from './pace.ts';
 import { roundsOfEachPattern } from './rounds.ts';
@@ -38,6 +39,8 @@ export interface OpeningContext {
   readonly random: RandomStream;
   /** The storm without a fault, and its points. */
   readonly calm: { readonly storm: Storm; readonly points: readonly Point[] };
+  /** The crashes at the custom events of that storm. */
+  readonly crashes: readonly EventCrash[];
   /** Returns a storm that is ready for its first fault. */
   baseStorm(): BaseStorm;
 }
@@ -65,6 +68,7 @@ export function listOpening(context: OpeningContext): OpeningStorm[] {
     ...singleFaultStorms,
     ...rounds(context),
     ...killsAfterCommands(context),
+    ...crashesAtEvents(context),
     ...outagesAtEvents(context),
     ...cutsOfShards(context),
   ];
@@ -216,6 +220,13 @@ function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): Ope
       const opening = OPENING_NAMES.onHost(name, member.host);
       return withEnding(openingStorm(opening, base, actions), subject, lasting, random);
     });
+  });
+}
+
+function crashesAtEvents({ subject, crashes }: OpeningContext): OpeningStorm[] {
+  return crashes.map(({ name, storm }) => {
+    const crash: OpeningStorm = { ...storm, kind: 'opening', opening: name, isCrashAtEvent: true };
+    return withEnding(crash, subject, subject.lasting, new RandomStream(storm.seed, name));
   });
 }
 

@@ -18,6 +18,7 @@ import { withRealSwarm } from '../real/swarm.ts';
 import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
+import { EventCrashes, untilCustomEvents } from './event-crashes.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
 import { ODDS } from './odds.ts';
 import { briefOutage, listOpening, type OpeningContext } from './opening.ts';
@@ -95,6 +96,7 @@ export class StormGenerator {
   /** For each survivable fault, the number of consecutive storms in which the cluster did not survive it. */
   private readonly failures = new Map<StormAction | undefined, number>();
   readonly chains: Chains;
+  private readonly eventCrashes: EventCrashes;
   private readonly rounds: Rounds | undefined;
   /** The kinds of commands that have not yet started a chain. */
   private readonly commandsLeft: string[];
@@ -103,29 +105,32 @@ export class StormGenerator {
 
   constructor(private readonly subject: ScenarioUnderTest) {
     this.chains = new Chains(subject);
+    this.eventCrashes = new EventCrashes(subject);
     this.rounds = subject.own && new Rounds(subject, subject.own);
     this.commandsLeft = subject.generator.kinds.filter(
       (kind) => !subject.registry.faults.has(kind),
     );
   }
 
-  /** The storm without a fault. The first chains begin with it. */
-  calm(): BaseStorm {
+  /** The storm without a fault. The first chains begin with it. For the opening, it waits for the custom events. */
+  calm({ hasOpening = false } = {}): BaseStorm {
     const { own, seed } = this.subject;
     const base = { ...this.subject.baseStorm(new RandomStream(0, 'calm')), seed };
     if (!own) return base;
     const monitor = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
-    return { ...base, actions: [...warmedUp(base, own).actions, monitor], paced: { repair: '1s' } };
+    const untilEvents = hasOpening ? untilCustomEvents(this.subject) : [];
+    const actions = [...warmedUp(base, own).actions, ...untilEvents, monitor];
+    return { ...base, actions, paced: { repair: '1s' } };
   }
 
-  /** Lists the storms that come first. */
+  /** Lists the storms that come first. Call it once the run without a fault has been learnt. */
   opening(calm: OpeningContext['calm'], random: RandomStream): OpeningStorm[] {
     const { subject } = this;
     const baseStorm = () => {
       const base = this.baseStorm(random);
       return subject.own ? warmedUp(base, subject.own) : base;
     };
-    return listOpening({ subject, random, calm, baseStorm });
+    return listOpening({ subject, random, calm, crashes: this.eventCrashes.takeAll(), baseStorm });
   }
 
   briefly(outage: OpeningStorm): Storm {
@@ -150,7 +155,10 @@ export class StormGenerator {
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
     if (strikesDuringCommand(storm)) return;
 
-    if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
+    if (!this.subject.own || !storm.uptimeUs) {
+      this.chains.learn(storm, points);
+      this.eventCrashes.learn(storm, points);
+    }
     if (pacedWaitsOf(storm) || stormFaults(storm).every(isUserAction)) return;
 
     const seenBefore = this.seenFeatures.size;
@@ -228,7 +236,8 @@ export class StormGenerator {
 
     const strategies = {
       swarm: () => this.swarm(random),
-      chain: () => this.chains.next(random),
+      // These crashes take the turns of chains, so that many events do not slow down the other strategies.
+      chain: () => this.eventCrashes.takeNext() ?? this.chains.next(random),
       round: () => this.round(random),
     };
     const turns = TURNS[hasOwnElection(this.subject) ? 'ownElection' : 'other'];

@@ -5,8 +5,9 @@
  * generators (`guides`), with a long outage after 4, 12, 24, … of them. A storm's index counts from 0 within this
  * queue. Its number counts from 1 across all shards.
  *
- * The opening's outages at events are expensive, and a plugin can declare any number of events. So they come last, and
- * get only a fixed share of the storms. Two cheap versions of each precede them: a brief one, and one with slow clients.
+ * A plugin can declare any number of events. So the opening's crashes and outages at events come last, and get only a
+ * fixed share of the storms. The outages are expensive, and two cheap versions of each precede them: a brief one, and
+ * one with slow clients.
  */
 
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
@@ -28,8 +29,8 @@ const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 const OUTAGE_GAP = { growth: 4, max: 100 };
 /** During the opening of a simulated custom service, every nth storm is a regular one. */
 const REGULAR_EVERY = 3;
-/** After the rest of that opening, every nth storm is an outage at an event, or a cheap version of one. */
-const EVENT_OUTAGE_EVERY = { cheap: 2, full: 4 };
+/** After the rest of that opening, every nth storm has a fault at an event. Only a full outage is not cheap. */
+const EVENT_FAULT_EVERY = { cheap: 2, full: 4 };
 const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
@@ -43,7 +44,7 @@ interface QueueOptions {
   readonly isReal: boolean;
   /** The opening of all shards together. */
   readonly opening: readonly OpeningStorm[];
-  /** True if the search must finish its opening before its time is up. Nothing then delays the outages at events. */
+  /** True if the search must finish its opening before its time is up. Nothing then delays the faults at events. */
   readonly isOpeningUrgent?: boolean;
   /** How many storms this shard has already run. */
   readonly earlier: number;
@@ -72,9 +73,10 @@ export class StormQueue {
     const share = shareOfOpening(options.opening, options.shard);
     const postponed = share.filter((storm) => this.isPostponed(storm));
     this.openingLeft = [...share.filter((storm) => !this.isPostponed(storm)), ...postponed];
+    const outages = postponed.filter(({ isCrashAtEvent }) => !isCrashAtEvent);
     this.cheapOutagesLeft = [
-      ...postponed.map((outage) => guides[outage.subject]!.briefly(outage)),
-      ...postponed.flatMap((outage) => guides[outage.subject]!.withSlowClients(outage) ?? []),
+      ...outages.map((outage) => guides[outage.subject]!.briefly(outage)),
+      ...outages.flatMap((outage) => guides[outage.subject]!.withSlowClients(outage) ?? []),
     ];
     this.drawAhead();
   }
@@ -128,7 +130,8 @@ export class StormQueue {
 
     const turn = this.nextIndex + 1;
     if (this.isInFirstPart) return turn % REGULAR_EVERY !== 0;
-    return turn % EVENT_OUTAGE_EVERY[this.cheapOutagesLeft.length > 0 ? 'cheap' : 'full'] === 0;
+    const isCheap = this.isCrashNext || this.cheapOutagesLeft.length > 0;
+    return turn % EVENT_FAULT_EVERY[isCheap ? 'cheap' : 'full'] === 0;
   }
 
   /** No other storm takes the place of the opening in a search that has few `runs`. */
@@ -137,19 +140,23 @@ export class StormQueue {
     return this.numberOf(earlier + this.nextIndex + this.openingLeft.length) <= runs;
   }
 
-  /** Whether the opening has more left than outages at events. */
+  /** Whether the opening has more left than faults at events. */
   private get isInFirstPart(): boolean {
     const [next] = this.openingLeft;
     return next !== undefined && !this.isPostponed(next);
   }
 
-  private isPostponed({ outageMs }: OpeningStorm): boolean {
+  private get isCrashNext(): boolean {
+    return this.openingLeft[0]?.isCrashAtEvent === true;
+  }
+
+  private isPostponed({ outageMs, isCrashAtEvent = false }: OpeningStorm): boolean {
     const { isReal, isOpeningUrgent } = this.options;
-    return outageMs !== undefined && !isReal && !isOpeningUrgent;
+    return (isCrashAtEvent || outageMs !== undefined) && !isReal && !isOpeningUrgent;
   }
 
   private takeOpening(): Storm | undefined {
-    const isCheapDue = !this.isInFirstPart && this.hasRunToSpare;
+    const isCheapDue = !this.isInFirstPart && !this.isCrashNext && this.hasRunToSpare;
     return (isCheapDue ? this.cheapOutagesLeft.shift() : undefined) ?? this.openingLeft.shift();
   }
 

@@ -34,6 +34,8 @@ export interface OpeningStorm extends CommonFields {
   readonly opening: string;
   /** Unset for an outage at an event, which has `outageMs` instead. */
   readonly paced?: PacedWaits;
+  /** True for a kill or a power failure at a custom event (event-crashes.ts). */
+  readonly isCrashAtEvent?: boolean;
   /** For a series (real/series.ts): the storms that it joins. */
   readonly items?: readonly OpeningStorm[];
   /** True if the storm goes on after healing, to see whether a restarted real member crashes. */

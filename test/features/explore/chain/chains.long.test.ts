@@ -180,7 +180,12 @@ test('a fault whose call never comes counts neither for its kind nor for its poi
       action.kind ? { ...action, step: { ...action.step, nth } } : action,
     );
     const { storm, result, coverage } = await trials.run({ ...chain, actions });
-    const { kinds, points, combinations } = stormCoverage(storm, result, coverage!);
+    const { kinds, points, combinations } = stormCoverage(
+      storm,
+      trials.subjects[0]!,
+      result,
+      coverage!,
+    );
     expect(combinations).toEqual(nth === 1 ? { [combinationOf(chain)!]: 1 } : {});
     return [kinds, points!.Sender!['rpc/ping (relay.js:57)']];
   };

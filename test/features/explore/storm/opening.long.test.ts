@@ -19,6 +19,8 @@ const OPENING = [
   'round lagging-follower of Peer',
   'round short-reigns of Peer',
   'round slow-election of Peer',
+  'kill at outbox/promised of Peer',
+  'power-off at outbox/promised of Peer',
   'long partition at outbox/promised of Peer',
   'long pause at outbox/promised of Peer',
 ];
@@ -27,7 +29,7 @@ test('the shards of a search run each storm of the opening once', async () => {
   const here = outboxProject('none');
   const shard = (name: string) => here.explore('a.yaml', '--runs', '2', '--shard', name);
   const merged = combineShardExplorations([await shard('1/2'), await shard('2/2')]);
-  expect(merged).toMatchObject({ passed: true, storms: 15 });
+  expect(merged).toMatchObject({ passed: true, storms: 17 });
   expect(Object.entries(merged.coverage.opening!)).toEqual(OPENING.map((name) => [name, 1]));
 });
 
@@ -46,7 +48,7 @@ test('a limit on retries is found by an outage that begins at an event', async (
   const { findings } = await here.explore('a.yaml', '--runs', '1', '--bail');
   expect(findings).toMatchObject([
     {
-      first: 13,
+      first: 15,
       faults: [expect.stringMatching(/partition.* # at `outbox\/promised`.*, for 3m$/)],
     },
   ]);

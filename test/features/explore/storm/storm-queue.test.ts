@@ -13,11 +13,19 @@ const GUIDE = {
   outage: () => undefined,
 } as unknown as StormGenerator;
 
-/** `f` is a single fault, `b` a brief outage at an event, `s` one with slow clients, `L` the full one, and a dot a regular storm. */
-function orderOf(events: number, runs: number, isOpeningUrgent = false): string {
+/** `f` is a single fault, `c` a crash at an event, `b` a brief outage at an event, `s` one with slow clients, `L` the full one, and a dot a regular storm. */
+function orderOf(
+  events: number,
+  runs: number,
+  { isOpeningUrgent = false, crashes = 0 } = {},
+): string {
   const storms = (count: number, more = {}): OpeningStorm[] =>
     Array(count).fill({ ...BASE, kind: 'opening', opening: '', ...more });
-  const opening = [...storms(events, { outageMs: 180_000 }), ...storms(4)];
+  const opening = [
+    ...storms(crashes, { isCrashAtEvent: true }),
+    ...storms(events, { outageMs: 180_000 }),
+    ...storms(4),
+  ];
   const queue = new StormQueue([GUIDE], {
     ...{ runs, opening, seed: 1, shard: undefined, earlier: 0 },
     ...{ isGuided: true, hasOwnService: true, isReal: false, isOpeningUrgent },
@@ -25,8 +33,10 @@ function orderOf(events: number, runs: number, isOpeningUrgent = false): string 
 
   let order = '';
   for (let index = 0; queue.at(index); queue.markJudged(index++)) {
-    const { kind, outageMs } = queue.at(index)!.storm;
-    if (kind === 'opening') order += outageMs ? 'L' : 'f';
+    const { storm } = queue.at(index)!;
+    const { kind, outageMs } = storm;
+    if (kind === 'opening' && storm.isCrashAtEvent) order += 'c';
+    else if (kind === 'opening') order += outageMs ? 'L' : 'f';
     else if (kind === 'outage') order += 's';
     else order += kind === 'chain' ? 'b' : '.';
   }
@@ -37,8 +47,12 @@ test('outages at events come after the rest of the opening, the cheap versions f
   expect(orderOf(2, 22)).toBe('ff.ffb.b.s.s...L...L..');
 });
 
+test('crashes at events precede those outages, and take every other turn', () => {
+  expect(orderOf(1, 16, { crashes: 3 })).toBe('ff.ffc.c.c.b.s.L');
+});
+
 test('nothing delays an opening that must be finished in a given time', () => {
-  expect(orderOf(2, 12, true)).toBe('LL.ff.ff....');
+  expect(orderOf(2, 12, { isOpeningUrgent: true })).toBe('LL.ff.ff....');
 });
 
 test('more events take no turns from the regular storms', () => {
