@@ -1,6 +1,7 @@
 /**
- * Crashes a user's daemon at each event that its plugin declares: once by a kill, and once by a power failure. Authors
- * emit events where their code changes something that matters, so these points go before all others.
+ * Crashes a user's daemon at each event that its plugin declares: by a kill, by a power failure, and by a kill with an
+ * immediate restart. Authors emit events where their code changes something that matters, so these points go before
+ * all others.
  *
  * The run without faults waits for the events, and the opening has a crash at each one that it shows. An event that
  * needs a fault, such as an election, is crashed later, by replaying the first storm that shows it.
@@ -10,8 +11,8 @@ import { areBuiltIn } from '../../../core/plugin/loading/reserved.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { Point } from '../../../core/trace/point.ts';
 import { unusedName } from '../../trials/handles.ts';
-import { OPENING_NAMES } from '../../trials/identifiers.ts';
-import { Link } from '../chain/link.ts';
+import { COMBINATION_NAMES, OPENING_NAMES } from '../../trials/identifiers.ts';
+import { Link, pointName } from '../chain/link.ts';
 import { actionsBefore } from '../chain/windows.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { mayInject, obeysRules } from './budget.ts';
@@ -27,6 +28,9 @@ const WAIT_LIMIT = { traceEvents: 3_000, minMs: 90_000, maxMs: 600_000 };
 
 /** Each event gets one power failure. By default that would keep a single unsynced write with every other seed. */
 const WORST_LOSS = { 'drop-unsynced': true };
+
+/** The daemon returns before a failover, while its peers still rely on what it had only in memory. */
+const KILL_AND_RESTART = COMBINATION_NAMES.withRestart('kill');
 
 export interface EventCrash {
   /** Its name in the report. */
@@ -64,6 +68,23 @@ function waitLimitMs({ firstRuns, cluster }: ScenarioUnderTest): number {
   return Math.min(Math.max(affordableMs, WAIT_LIMIT.minMs), WAIT_LIMIT.maxMs, availableMs);
 }
 
+/**
+ * Of the points that a run reaches only because it waits for events, keeps those in new code. The others would give
+ * chains only slower routes to the points that they know.
+ */
+export function withoutLateRepeats(storm: Storm, points: readonly Point[]): readonly Point[] {
+  const usualWaitMs = storm.kind === 'base' ? storm.usualWaitMs : undefined;
+  const [first] = points;
+  if (usualWaitMs === undefined || !first) return points;
+
+  const usualEndMs = first.atMs - first.delayMs + usualWaitMs;
+  const isEarly = ({ atMs }: Point) => atMs < usualEndMs;
+  const siteOf = (point: Point) =>
+    COMBINATION_NAMES.site(pointName(point), point.state, point.role);
+  const earlySites = new Set(points.filter(isEarly).map(siteOf));
+  return points.filter((point) => isEarly(point) || !earlySites.has(siteOf(point)));
+}
+
 export class EventCrashes {
   private readonly events: ReadonlySet<string>;
   /** The names of all crashes so far, whether pending or taken. */
@@ -81,7 +102,7 @@ export class EventCrashes {
     );
 
     for (const point of eventPoints) {
-      for (const kind of CRASHES) {
+      for (const kind of [...CRASHES, KILL_AND_RESTART]) {
         const name = OPENING_NAMES.crash(kind, point.name, point.role);
         const crash = this.planned.has(name) ? undefined : this.crashAt(kind, point, storm);
         if (!crash) continue;
@@ -92,8 +113,8 @@ export class EventCrashes {
     }
   }
 
-  takeNext(): ChainStorm | undefined {
-    return this.pending.shift()?.storm;
+  takeNext(): EventCrash | undefined {
+    return this.pending.shift();
   }
 
   takeAll(): EventCrash[] {
@@ -106,9 +127,14 @@ export class EventCrashes {
     const before = actionsBefore(storm, point);
     const link = new Link(this.subject, before, point, new RandomStream(seed, point.name));
     link.strikeInside(
-      kind === 'kill' ? link.ofProcess(kind, point) : link.powerOff([point.host], WORST_LOSS),
+      kind === 'power-off'
+        ? link.powerOff([point.host], WORST_LOSS)
+        : link.ofProcess('kill', point),
     );
     if (!this.isAllowed(link.actions, before)) return undefined;
+
+    // Earlier faults end too, so that every peer can reach the new process.
+    if (kind === KILL_AND_RESTART) link.endEarlierFaults();
 
     // A replica that stays up would hide what this one has lost.
     const replicas = hostsWithRole(this.subject, (role) => role === point.role).filter(
@@ -121,7 +147,17 @@ export class EventCrashes {
       link.wait(0.1, 0.3);
     } else link.wait(1.3, 1.8);
 
-    return { kind: 'chain', subject, seed, uptimeUs, keys, actions: link.actions, paced: {} };
+    const { actions } = link;
+    return {
+      kind: 'chain',
+      subject,
+      seed,
+      uptimeUs,
+      keys,
+      actions,
+      paced: {},
+      isCrashAtEvent: true,
+    };
   }
 
   private isAllowed(actions: readonly StormAction[], before: readonly StormAction[]): boolean {

@@ -225,7 +225,7 @@ function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): Ope
 
 function crashesAtEvents({ subject, crashes }: OpeningContext): OpeningStorm[] {
   return crashes.map(({ name, storm }) => {
-    const crash: OpeningStorm = { ...storm, kind: 'opening', opening: name, isCrashAtEvent: true };
+    const crash: OpeningStorm = { ...storm, kind: 'opening', opening: name };
     return withEnding(crash, subject, subject.lasting, new RandomStream(storm.seed, name));
   });
 }

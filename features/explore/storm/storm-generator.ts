@@ -18,7 +18,7 @@ import { withRealSwarm } from '../real/swarm.ts';
 import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
-import { EventCrashes, untilCustomEvents } from './event-crashes.ts';
+import { EventCrashes, untilCustomEvents, withoutLateRepeats } from './event-crashes.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
 import { ODDS } from './odds.ts';
 import { briefOutage, listOpening, type OpeningContext } from './opening.ts';
@@ -30,6 +30,7 @@ import { IF_POSSIBLE } from './step.ts';
 import {
   type BaseStorm,
   type BlackoutStorm,
+  type ChainStorm,
   createWaitAction,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
@@ -117,10 +118,15 @@ export class StormGenerator {
     const { own, seed } = this.subject;
     const base = { ...this.subject.baseStorm(new RandomStream(0, 'calm')), seed };
     if (!own) return base;
-    const monitor = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
+    const usualWaitMs = Math.round(Math.max(CALM_MS, own.pace.failoverMs));
     const untilEvents = hasOpening ? untilCustomEvents(this.subject) : [];
-    const actions = [...warmedUp(base, own).actions, ...untilEvents, monitor];
-    return { ...base, actions, paced: { repair: '1s' } };
+    const actions = [...warmedUp(base, own).actions, ...untilEvents, createWaitAction(usualWaitMs)];
+    return {
+      ...base,
+      actions,
+      paced: { repair: '1s' },
+      ...(untilEvents.length > 0 && { usualWaitMs }),
+    };
   }
 
   /** Lists the storms that come first. Call it once the run without a fault has been learnt. */
@@ -151,12 +157,15 @@ export class StormGenerator {
     // A storm that built on a long outage would be just as slow.
     if (storm.outageMs !== undefined) return;
 
+    // No other strategy builds on a crash at an event, so each draws the same storms with or without the crashes.
+    if (storm.isCrashAtEvent) return this.eventCrashes.learn(storm, points);
+
     this.failures.delete(checkedLoss(storm));
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
     if (strikesDuringCommand(storm)) return;
 
     if (!this.subject.own || !storm.uptimeUs) {
-      this.chains.learn(storm, points);
+      this.chains.learn(storm, withoutLateRepeats(storm, points));
       this.eventCrashes.learn(storm, points);
     }
     if (pacedWaitsOf(storm) || stormFaults(storm).every(isUserAction)) return;
@@ -228,6 +237,15 @@ export class StormGenerator {
     return withOutage(this.baseStorm(random), turn, this.subject, random);
   }
 
+  /** Takes the next crash at an event that needs a fault, if there is one, without affecting what `next` draws. */
+  crashAtEvent(): ChainStorm | undefined {
+    const crash = this.eventCrashes.takeNext();
+    if (!crash) return undefined;
+
+    const { name, storm } = crash;
+    return withEnding(storm, this.subject, this.losses, new RandomStream(storm.seed, name));
+  }
+
   /** Draws a swarm storm, a round or a chain, if it is the turn of one and the rules allow one. */
   private nextPaced(number: number, random: RandomStream): Storm | undefined {
     const { own, generator } = this.subject;
@@ -236,8 +254,7 @@ export class StormGenerator {
 
     const strategies = {
       swarm: () => this.swarm(random),
-      // These crashes take the turns of chains, so that many events do not slow down the other strategies.
-      chain: () => this.eventCrashes.takeNext() ?? this.chains.next(random),
+      chain: () => this.chains.next(random),
       round: () => this.round(random),
     };
     const turns = TURNS[hasOwnElection(this.subject) ? 'ownElection' : 'other'];

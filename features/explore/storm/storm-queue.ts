@@ -5,9 +5,10 @@
  * generators (`guides`), with a long outage after 4, 12, 24, … of them. A storm's index counts from 0 within this
  * queue. Its number counts from 1 across all shards.
  *
- * A plugin can declare any number of events. So the opening's crashes and outages at events come last, and get only a
- * fixed share of the storms. The outages are expensive, and two cheap versions of each precede them: a brief one, and
- * one with slow clients.
+ * The opening's outages at events are expensive, and a plugin can declare any number of events. So they come last, and
+ * get only a fixed share of the storms. Two cheap versions of each precede them: a brief one, and one with slow clients.
+ *
+ * Crashes at events begin at the same time, one after each regular storm. They take no turn from any other storm.
  */
 
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
@@ -29,8 +30,8 @@ const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 const OUTAGE_GAP = { growth: 4, max: 100 };
 /** During the opening of a simulated custom service, every nth storm is a regular one. */
 const REGULAR_EVERY = 3;
-/** After the rest of that opening, every nth storm has a fault at an event. Only a full outage is not cheap. */
-const EVENT_FAULT_EVERY = { cheap: 2, full: 4 };
+/** After the rest of that opening, every nth storm is an outage at an event, or a cheap version of one. */
+const EVENT_OUTAGE_EVERY = { cheap: 2, full: 4 };
 const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
@@ -56,13 +57,17 @@ interface NumberedStorm {
   readonly isRegular: boolean;
 }
 
-/** Long outages are counted apart from the regular storms, which are therefore the same with or without them. */
+/** Long outages and crashes at events are counted apart from the regular storms, which are the same without them. */
 export class StormQueue {
   /** Storms that have been generated but not yet evaluated, keyed by index. */
   private readonly waiting = new Map<number, NumberedStorm>();
   private readonly openingLeft: OpeningStorm[];
   private readonly cheapOutagesLeft: Storm[];
+  /** The opening's crashes at events, which are not in `openingLeft`. */
+  private readonly crashesLeft: OpeningStorm[];
+  private drawnCrashes = 0;
   private nextIndex = 0;
+  private isAfterRegular = false;
   private readonly regular = { drawn: 0, judged: 0 };
   private readonly outages = { drawn: 0, nextAfterRegular: OUTAGE_GAP.growth };
 
@@ -71,12 +76,13 @@ export class StormQueue {
     private readonly options: QueueOptions,
   ) {
     const share = shareOfOpening(options.opening, options.shard);
-    const postponed = share.filter((storm) => this.isPostponed(storm));
-    this.openingLeft = [...share.filter((storm) => !this.isPostponed(storm)), ...postponed];
-    const outages = postponed.filter(({ isCrashAtEvent }) => !isCrashAtEvent);
+    this.crashesLeft = share.filter(({ isCrashAtEvent }) => isCrashAtEvent);
+    const others = share.filter(({ isCrashAtEvent }) => !isCrashAtEvent);
+    const postponed = others.filter((storm) => this.isPostponed(storm));
+    this.openingLeft = [...others.filter((storm) => !this.isPostponed(storm)), ...postponed];
     this.cheapOutagesLeft = [
-      ...outages.map((outage) => guides[outage.subject]!.briefly(outage)),
-      ...outages.flatMap((outage) => guides[outage.subject]!.withSlowClients(outage) ?? []),
+      ...postponed.map((outage) => guides[outage.subject]!.briefly(outage)),
+      ...postponed.flatMap((outage) => guides[outage.subject]!.withSlowClients(outage) ?? []),
     ];
     this.drawAhead();
   }
@@ -101,17 +107,52 @@ export class StormQueue {
   private drawAhead(): void {
     const { regular, outages } = this;
 
-    while ((this.openingLeft.length > 0 || this.nextNumber <= this.options.runs) && this.hasRoom) {
+    while (this.openingStormsLeft > 0 || this.nextNumber <= this.options.runs) {
+      const crash = this.takeDueCrash();
+      if (crash) {
+        this.drawnCrashes++;
+        this.enqueue(crash, { isRegular: false });
+        continue;
+      }
+      if (!this.hasRoom) return;
+
       const regularBefore = regular.drawn;
       let storm: Storm | undefined;
       if (this.isOpeningDue) storm = this.takeOpening();
       else if (regular.drawn === outages.nextAfterRegular) storm = this.drawOutage();
       else storm = this.drawRegular();
 
-      const number = this.nextNumber;
-      const isRegular = regular.drawn > regularBefore;
-      if (storm) this.waiting.set(this.nextIndex++, { number, storm, isRegular });
+      if (storm) this.enqueue(storm, { isRegular: regular.drawn > regularBefore });
     }
+  }
+
+  private enqueue(storm: Storm, { isRegular }: { isRegular: boolean }): void {
+    this.waiting.set(this.nextIndex, { number: this.nextNumber, storm, isRegular });
+    this.nextIndex++;
+    this.isAfterRegular = isRegular;
+  }
+
+  /** The opening's crashes come first, and then those at the events that storms have shown since. */
+  private takeDueCrash(): Storm | undefined {
+    const [next] = this.openingLeft;
+    const isTooEarly = next !== undefined && next.outageMs === undefined;
+    if (isTooEarly) return undefined;
+
+    const { isOpeningUrgent, isReal } = this.options;
+    const isUrgent = isOpeningUrgent || isReal || !this.hasRunToSpare;
+    if (this.crashesLeft.length > 0)
+      return this.isAfterRegular || isUrgent ? this.crashesLeft.shift() : undefined;
+    if (!this.isAfterRegular || !this.hasRunToSpare) return undefined;
+
+    for (const guide of this.guides) {
+      const crash = guide.crashAtEvent();
+      if (crash) return crash;
+    }
+    return undefined;
+  }
+
+  private get openingStormsLeft(): number {
+    return this.openingLeft.length + this.crashesLeft.length;
   }
 
   /** The opening builds on no other storm, so only regular storms have to wait for earlier ones. */
@@ -128,16 +169,15 @@ export class StormQueue {
     if (this.openingLeft.length === 0) return false;
     if (!hasOwnService || isReal || !this.hasRunToSpare) return true;
 
-    const turn = this.nextIndex + 1;
+    const turn = this.nextIndex - this.drawnCrashes + 1;
     if (this.isInFirstPart) return turn % REGULAR_EVERY !== 0;
-    const isCheap = this.isCrashNext || this.cheapOutagesLeft.length > 0;
-    return turn % EVENT_FAULT_EVERY[isCheap ? 'cheap' : 'full'] === 0;
+    return turn % EVENT_OUTAGE_EVERY[this.cheapOutagesLeft.length > 0 ? 'cheap' : 'full'] === 0;
   }
 
   /** No other storm takes the place of the opening in a search that has few `runs`. */
   private get hasRunToSpare(): boolean {
     const { earlier, runs } = this.options;
-    return this.numberOf(earlier + this.nextIndex + this.openingLeft.length) <= runs;
+    return this.numberOf(earlier + this.nextIndex + this.openingStormsLeft) <= runs;
   }
 
   /** Whether the opening has more left than faults at events. */
@@ -146,17 +186,13 @@ export class StormQueue {
     return next !== undefined && !this.isPostponed(next);
   }
 
-  private get isCrashNext(): boolean {
-    return this.openingLeft[0]?.isCrashAtEvent === true;
-  }
-
-  private isPostponed({ outageMs, isCrashAtEvent = false }: OpeningStorm): boolean {
+  private isPostponed({ outageMs }: OpeningStorm): boolean {
     const { isReal, isOpeningUrgent } = this.options;
-    return (isCrashAtEvent || outageMs !== undefined) && !isReal && !isOpeningUrgent;
+    return outageMs !== undefined && !isReal && !isOpeningUrgent;
   }
 
   private takeOpening(): Storm | undefined {
-    const isCheapDue = !this.isInFirstPart && !this.isCrashNext && this.hasRunToSpare;
+    const isCheapDue = !this.isInFirstPart && this.hasRunToSpare;
     return (isCheapDue ? this.cheapOutagesLeft.shift() : undefined) ?? this.openingLeft.shift();
   }
 

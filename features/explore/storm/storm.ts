@@ -25,6 +25,8 @@ export interface BaseStorm extends CommonFields {
   readonly kind: 'base';
   /** Set for the run without a fault of a user's own service. */
   readonly paced?: PacedWaits;
+  /** Set if that run waits for the custom events: how long it would wait without them. */
+  readonly usualWaitMs?: number;
 }
 
 /** One of the fixed storms with which a search begins (opening.ts). */
@@ -34,8 +36,6 @@ export interface OpeningStorm extends CommonFields {
   readonly opening: string;
   /** Unset for an outage at an event, which has `outageMs` instead. */
   readonly paced?: PacedWaits;
-  /** True for a kill or a power failure at a custom event (event-crashes.ts). */
-  readonly isCrashAtEvent?: boolean;
   /** For a series (real/series.ts): the storms that it joins. */
   readonly items?: readonly OpeningStorm[];
   /** True if the storm goes on after healing, to see whether a restarted real member crashes. */
@@ -98,6 +98,8 @@ interface CommonFields extends RerunFields {
   readonly actions: readonly StormAction[];
   /** A final fault, injected after healing. It stays active until the clients have recovered. */
   readonly lasting?: StormAction | undefined;
+  /** True for a crash at a custom event (event-crashes.ts), which is a chain or a storm of the opening. */
+  readonly isCrashAtEvent?: boolean;
 }
 
 /** What the shrinker and the history audit may change in a storm of any kind, before they run it again. */

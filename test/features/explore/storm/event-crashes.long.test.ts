@@ -3,13 +3,20 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { explorationDocument } from '../../../../features/explore/report/document.ts';
+import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
+import { driftTrial } from '../outbox.ts';
 import { explorer } from '../support.ts';
 
-function archive({ unsynced = 'none', servers = 's1', rules = 'kinds: [kill, power-off]' }) {
+function archive({
+  unsynced = 'none',
+  locks = false,
+  servers = 's1',
+  rules = 'kinds: [kill, power-off]',
+}) {
   return explorer({
     'a.yaml': `cluster:
   plugins: [${JSON.stringify(resolve('test/fixtures/archive/archive.ts'))}]
-  conf: { archive.properties: { unsynced: ${unsynced} } }
+  conf: { archive.properties: { unsynced: ${unsynced}, locks: ${locks} } }
   hosts: { "${servers}": { roles: Keeper }, c1: {} }
 timeline: []
 nemesis: { outage: 0s, ${rules} }`,
@@ -32,6 +39,25 @@ test('the replicas lose power too, so that they cannot hide the loss', async () 
   expect(findings).toMatchObject([
     { faults: [expect.stringMatching(/power-off.*packed/), expect.stringMatching(/power-off/)] },
   ]);
+});
+
+test('a daemon is also restarted at once, before what it left behind has expired', async () => {
+  const { findings } = await archive({ locks: true }).explore('a.yaml', '--runs', '1', '--bail');
+  expect(findings).toMatchObject([
+    { faults: [expect.stringMatching(/kill.*after: { event: archive\/packed }/)] },
+  ]);
+});
+
+test('chains learn nothing from the crashes, which would change their order', async () => {
+  const { trials } = await driftTrial();
+  const guide = new StormGenerator(trials.subjects[0]!);
+  const calm = await trials.run(guide.calm({ hasOpening: true }));
+  guide.learn(calm.storm, calm.coverage!);
+  const { known } = guide.chains;
+
+  const crash = await trials.run(guide.crashAtEvent()!);
+  guide.learn(crash.storm, crash.coverage!);
+  expect(guide.chains.known).toEqual(known);
 });
 
 test('an event that needs a fault is crashed too, and the report names the one that never occurred', async () => {

@@ -21,6 +21,7 @@ const OPENING = [
   'round slow-election of Peer',
   'kill at outbox/promised of Peer',
   'power-off at outbox/promised of Peer',
+  'kill and restart at outbox/promised of Peer',
   'long partition at outbox/promised of Peer',
   'long pause at outbox/promised of Peer',
 ];
@@ -29,7 +30,7 @@ test('the shards of a search run each storm of the opening once', async () => {
   const here = outboxProject('none');
   const shard = (name: string) => here.explore('a.yaml', '--runs', '2', '--shard', name);
   const merged = combineShardExplorations([await shard('1/2'), await shard('2/2')]);
-  expect(merged).toMatchObject({ passed: true, storms: 17 });
+  expect(merged).toMatchObject({ passed: true, storms: 18 });
   expect(Object.entries(merged.coverage.opening!)).toEqual(OPENING.map((name) => [name, 1]));
 });
 
@@ -48,7 +49,7 @@ test('a limit on retries is found by an outage that begins at an event', async (
   const { findings } = await here.explore('a.yaml', '--runs', '1', '--bail');
   expect(findings).toMatchObject([
     {
-      first: 15,
+      first: 16,
       faults: [expect.stringMatching(/partition.* # at `outbox\/promised`.*, for 3m$/)],
     },
   ]);

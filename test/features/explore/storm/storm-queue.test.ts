@@ -11,13 +11,16 @@ const GUIDE = {
   briefly: () => ({ ...BASE, kind: 'chain' }),
   withSlowClients: () => ({ ...BASE, kind: 'outage' }),
   outage: () => undefined,
-} as unknown as StormGenerator;
+};
 
-/** `f` is a single fault, `c` a crash at an event, `b` a brief outage at an event, `s` one with slow clients, `L` the full one, and a dot a regular storm. */
+/**
+ * `f` is a single fault, `c` a crash at an event, `d` one that is not part of the opening, `b` a brief outage at an
+ * event, `s` one with slow clients, `L` the full one, and a dot a regular storm.
+ */
 function orderOf(
   events: number,
   runs: number,
-  { isOpeningUrgent = false, crashes = 0 } = {},
+  { isOpeningUrgent = false, crashes = 0, laterCrashes = 0 } = {},
 ): string {
   const storms = (count: number, more = {}): OpeningStorm[] =>
     Array(count).fill({ ...BASE, kind: 'opening', opening: '', ...more });
@@ -26,7 +29,9 @@ function orderOf(
     ...storms(events, { outageMs: 180_000 }),
     ...storms(4),
   ];
-  const queue = new StormQueue([GUIDE], {
+  const later = storms(laterCrashes, { kind: 'chain', isCrashAtEvent: true });
+  const guide = { ...GUIDE, crashAtEvent: () => later.shift() } as unknown as StormGenerator;
+  const queue = new StormQueue([guide], {
     ...{ runs, opening, seed: 1, shard: undefined, earlier: 0 },
     ...{ isGuided: true, hasOwnService: true, isReal: false, isOpeningUrgent },
   });
@@ -35,7 +40,7 @@ function orderOf(
   for (let index = 0; queue.at(index); queue.markJudged(index++)) {
     const { storm } = queue.at(index)!;
     const { kind, outageMs } = storm;
-    if (kind === 'opening' && storm.isCrashAtEvent) order += 'c';
+    if (storm.isCrashAtEvent) order += kind === 'opening' ? 'c' : 'd';
     else if (kind === 'opening') order += outageMs ? 'L' : 'f';
     else if (kind === 'outage') order += 's';
     else order += kind === 'chain' ? 'b' : '.';
@@ -47,12 +52,15 @@ test('outages at events come after the rest of the opening, the cheap versions f
   expect(orderOf(2, 22)).toBe('ff.ffb.b.s.s...L...L..');
 });
 
-test('crashes at events precede those outages, and take every other turn', () => {
-  expect(orderOf(1, 16, { crashes: 3 })).toBe('ff.ffc.c.c.b.s.L');
+test('crashes at events follow regular storms, and leave the order of all other storms alone', () => {
+  const order = orderOf(2, 27, { crashes: 3, laterCrashes: 2 });
+  expect(order).toBe('ff.ffb.cb.cs.cs.d.d.L...L..');
+  expect(order.replace(/[cd]/g, '')).toBe(orderOf(2, 22));
 });
 
 test('nothing delays an opening that must be finished in a given time', () => {
   expect(orderOf(2, 12, { isOpeningUrgent: true })).toBe('LL.ff.ff....');
+  expect(orderOf(0, 10, { isOpeningUrgent: true, crashes: 3 })).toBe('ff.ffccc..');
 });
 
 test('more events take no turns from the regular storms', () => {
@@ -63,4 +71,5 @@ test('more events take no turns from the regular storms', () => {
 test('a search with few runs spends them on the opening', () => {
   expect(orderOf(2, 6)).toBe('ffffLL');
   expect(orderOf(2, 8)).toBe('ff.ffbLL');
+  expect(orderOf(2, 8, { crashes: 2, laterCrashes: 1 })).toBe('ffffccLL');
 });
