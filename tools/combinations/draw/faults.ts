@@ -106,7 +106,8 @@ function ofPower({ dice, cluster, host, duration }: Aim): YamlMap {
   // Real: HBase does not sync its log, so a torn write can lose an edit on all replicas.
   const isTorn = !cluster.hasHBase && dice.chance(30);
   const data = isTorn ? { torn: true } : dice.chance(15) && { synced: true };
-  return { fault: 'power-off', host, ...data, ...duration };
+  const loss = !data && dice.part('drop-unsynced').chance(15) && { 'drop-unsynced': true };
+  return { fault: 'power-off', host, ...data, ...loss, ...duration };
 }
 
 function drawLink({ dice, host }: Aim): YamlMap {
