@@ -10,14 +10,14 @@ import { GOALS_PATH } from '../../scenario/step-path.ts';
 import { type StepSignal, withLaterDeadline } from '../assertions/step-signals.ts';
 import type { StepOutcome } from '../outcome.ts';
 import type { BegunStep, StepResults } from '../step-results.ts';
-import type { RunningStep, StepContext } from './step-context.ts';
+import type { CheckingRun, MissedWaitKeeper, ResumeStep, StepContext } from './step-context.ts';
 
 interface KeptStep {
   readonly begun: BegunStep;
   resume(within: TimeLimit): Promise<StepOutcome | void>;
 }
 
-export class MissedWait {
+export class MissedWait implements MissedWaitKeeper {
   /** Set once the step has ended for the second time. */
   result: StepResult | undefined;
   private kept: KeptStep | undefined;
@@ -32,14 +32,10 @@ export class MissedWait {
   }
 
   /**
-   * Returns false if the caller must close the signal. An open one would show in the trace, so only a step whose failure
-   * ends the run is kept. A parallel one is not, since the other branches would go on too.
+   * An open signal would show in the trace, so only a step whose failure ends the run is kept. A parallel one is not,
+   * since the other branches would go on too.
    */
-  keep<R extends RunningStep<'expect' | 'wait'>>(
-    running: R,
-    signal: StepSignal,
-    run: (running: R, signal: StepSignal) => Promise<StepOutcome | void>,
-  ): boolean {
+  keep<R extends CheckingRun>(running: R, signal: StepSignal, run: ResumeStep<R>): boolean {
     const { step, scope } = running;
     const begun = this.context.results.begunAt(scope.path);
     const isOfTimeline = !scope.setup && !scope.byHand && scope.path !== GOALS_PATH;

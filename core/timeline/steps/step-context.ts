@@ -10,7 +10,7 @@ import type { FaultEffectChecker } from '../assertions/effects.ts';
 import type { LocatedFailure } from '../assertions/expected-failure.ts';
 import type { Monitor } from '../assertions/monitor.ts';
 import type { StepOrder } from '../assertions/step-order.ts';
-import type { StepSignals } from '../assertions/step-signals.ts';
+import type { StepSignal, StepSignals } from '../assertions/step-signals.ts';
 import type { OtherFailureDraft } from '../failure-draft.ts';
 import type { StepOutcome } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -19,7 +19,6 @@ import type { StepTracker } from '../step-tracker.ts';
 import type { TimelineHooks } from '../timeline-mode.ts';
 import type { StepHandle } from '../view/names.ts';
 import type { ViewSources } from '../view/step-view.ts';
-import type { MissedWait } from './missed-wait.ts';
 
 export interface RunningStep<V extends Step['verb'] = Step['verb']> {
   readonly context: StepContext;
@@ -35,6 +34,16 @@ export interface ArmedStep {
   disarm(): void;
 }
 
+export type CheckingRun = RunningStep<'expect' | 'wait'>;
+
+/** Runs a step with the signal that has missed its limit. */
+export type ResumeStep<R> = (running: R, signal: StepSignal) => Promise<StepOutcome | void>;
+
+export interface MissedWaitKeeper {
+  /** Offers a step that is about to fail. Returns false if the caller must close the signal. */
+  keep<R extends CheckingRun>(running: R, signal: StepSignal, run: ResumeStep<R>): boolean;
+}
+
 export interface StepContext extends RunContext {
   readonly hooks: TimelineHooks;
   readonly commands: Commands;
@@ -42,7 +51,7 @@ export interface StepContext extends RunContext {
   readonly supervisor: Supervisor;
   readonly shutdowns: Shutdowns;
   readonly signals: StepSignals;
-  readonly missedWait: MissedWait;
+  readonly missedWait: MissedWaitKeeper;
   readonly stepOrder: StepOrder;
   /** Checks that each fault has had an effect. */
   readonly effects: FaultEffectChecker;
