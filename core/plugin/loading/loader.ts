@@ -47,6 +47,13 @@ export function loadPlugins(specifiers: readonly string[], baseDir: string) {
   return loadPluginsFrom(IMPORT_SOURCE, specifiers, baseDir);
 }
 
+const filesByPlugin = new Map<string, readonly string[]>();
+
+/** The file of a user's plugin, and those that it imported when this thread last loaded it. */
+export function filesOfPlugin(resolved: string): readonly string[] {
+  return filesByPlugin.get(resolved) ?? [resolved];
+}
+
 /**
  * Imports and freezes a plugin resolved by {@link resolveSpecifier}.
  * @throws QuorateError plugin/threw, plugin/no-plugin, plugin/same-name, and errors in the plugin
@@ -70,7 +77,8 @@ export async function importPlugin(
     importUserModule(resolved, { isCovered }),
   );
   const plugin = validatePlugin(exports.default, resolved);
-  const code = readPluginCode(resolved, unique([resolved, ...files, ...filesOfNode]));
+  filesByPlugin.set(resolved, unique([resolved, ...files, ...filesOfNode]));
+  const code = readPluginCode(resolved, filesOfPlugin(resolved));
   trackEffects(resolved, code, reload !== undefined);
 
   if (reload) {

@@ -3,9 +3,10 @@
  * affected if its fingerprint has changed. The cells of a file are judged together, and so run together.
  */
 
-import { isAbsolute } from 'node:path';
+import { isAbsolute, resolve, sep } from 'node:path';
 import { groupBy, unique } from '../../../../core/base/util/lists.ts';
 import { isInside } from '../../../../core/base/util/paths.ts';
+import { filesOfPlugin } from '../../../../core/plugin/loading/loader.ts';
 import type { PlannedRun } from '../../../../core/runner/planned-run.ts';
 import { fingerprint } from '../../../../core/scenario/fingerprint/fingerprint.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
@@ -31,7 +32,12 @@ export interface WatchState {
 const FINGERPRINT_LENGTH = 12;
 
 export function codeFilesOf({ plugins, programs = [] }: ClusterModel): string[] {
-  return [...plugins.filter(isAbsolute), ...programs.flatMap(({ script }) => script ?? [])];
+  const mainFiles = plugins.filter(isAbsolute);
+  const imported = mainFiles
+    .flatMap(filesOfPlugin)
+    .map((file) => resolve(file))
+    .filter((file) => !file.split(sep).includes('node_modules'));
+  return [...mainFiles, ...imported, ...programs.flatMap(({ script }) => script ?? [])];
 }
 
 export class AffectedRuns {

@@ -209,5 +209,9 @@ timeline: [{ host: m1, run: greet, expect: nothing }]\n`,
     expect(await restartsAfter('first.ts', patchesRound, 'rounded-22')).toBe(false);
     expect(await restartsAfter('first.ts', usesRound, 'rounded-12')).toBe(true);
     expect(await restartsAfter('added.ts', 'export {};', 'rounded-12')).toBe(true);
+
+    write('word.json', '{ "first": "json-" }');
+    await restartsAfter('first.ts', 'export { first } from "./word.json";', 'json-2');
+    await restartsAfter('word.json', '{ "first": "edited-" }', 'edited-2');
   },
 );
