@@ -152,6 +152,7 @@ function nameCase(step: Plain, after: readonly Plain[], otherwise?: unknown): Ca
   return { step, after, otherwise, needs: NETWORK };
 }
 
+const DROPS_UNSYNCED = { fault: 'power-off', host: 's1', 'drop-unsynced': true };
 const REPLACE = { fault: 'replace', host: 's1' };
 
 export const FAULT_CASES: Readonly<Record<string, Cases>> = {
@@ -181,6 +182,12 @@ export const FAULT_CASES: Readonly<Record<string, Cases>> = {
       },
     },
     synced: syncedCase('power-off'),
+    'drop-unsynced': {
+      before: [UNSYNCED],
+      step: DROPS_UNSYNCED,
+      after: [...BOOTS, logsHave(0)],
+      for: { 'real process': { step: DROPS_UNSYNCED, isNotedAs: 'check/real-disk' } },
+    },
   },
   reboot: { host: hostCase('reboot') },
   partition: { ...linkCases('partition', {}), 'only-new': KEEPS_CONNECTION },

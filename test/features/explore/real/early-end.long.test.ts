@@ -38,7 +38,7 @@ test.concurrent.for([
 
     expect({
       symptom: symptom?.name,
-      kinds: Object.keys(stormCoverage(STORM, result, coverage!).kinds),
+      kinds: Object.keys(stormCoverage(STORM, subject, result, coverage!).kinds),
       runs: runner.record.length - earlierRuns,
     }).toEqual(expected);
   }),

@@ -73,7 +73,7 @@ test('a failed series counts the items that ran, leaves the rest, and shrinks to
   );
   const trial = await trials.run(joinStorms(items, subject));
 
-  const { opening } = stormCoverage(trial.storm, trial.result, trial.coverage!);
+  const { opening } = stormCoverage(trial.storm, subject, trial.result, trial.coverage!);
   expect(opening).toEqual({ 'item 1': 1, 'item 2': 1 });
   expect(restOfSeries(trial, subject)).toBe(items[2]);
   expect((await reproduce(trial, trials, hooks())).trial.storm).toBe(items[1]);
