@@ -57,7 +57,7 @@ export function findOutsideFiles(
     ...openFiles.map(({ path }) => path),
   ]);
   const isLikeLog = (path: string) =>
-    LOG_NAME.test(path) || openFiles.some((file) => file.path === path && file.isWriteOnly);
+    hasLogName(path) || openFiles.some((file) => file.path === path && file.isWriteOnly);
 
   return unique([...own, ...search(sharedPlaces, maxFiles).files]).flatMap((path) => {
     const status = statusOf(path);
@@ -94,6 +94,10 @@ export function projectDirectories(root: string, maxFiles: number): ReadonlySet<
   return search([root], maxFiles, isToolEntry).directories;
 }
 
+export function hasLogName(path: string): boolean {
+  return LOG_NAME.test(path);
+}
+
 export function isToolEntry(name: string): boolean {
   return TOOL_DIRECTORY.test(name) || UNSEARCHED.includes(name);
 }
@@ -114,7 +118,7 @@ export function mayHoldData(file: OutsideFile, sinceEpochMs: number): boolean {
   const current = statusOf(path);
   const isSameFile = current?.ino === status.ino && current.birthtimeMs === status.birthtimeMs;
   if (!isHarmlessIfUnread || !isSameFile) return true;
-  if (current.size === 0 && !LOG_NAME.test(path)) return true;
+  if (current.size === 0 && !hasLogName(path)) return true;
 
   const wasRead = current.atimeMs > Math.max(current.birthtimeMs, sinceEpochMs);
   return wasRead || !recordsReads(dirname(path));

@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { isInside } from '../../../core/base/util/paths.ts';
 import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import {
+  hasLogName,
   isOwnOutput,
   isToolEntry,
   mayHoldData,
@@ -38,7 +39,10 @@ export class DirectoryWatch {
     return true;
   }
 
-  /** The first changed path that a run may have depended on. A file that nobody has read has changed no verdict. */
+  /**
+   * The first changed path that a run may have depended on. No access time shows that a program has only tested
+   * whether a file exists, so the one exception is a log that nobody has read.
+   */
   findSharedPath(): string | undefined {
     return this.changedPaths.values().find((path) => {
       if (this.belongsToLogs(path)) return false;
@@ -47,7 +51,7 @@ export class DirectoryWatch {
       // Such as a lock that is gone again, a socket, or a new directory, whose content is not watched.
       if (!status?.isFile()) return true;
 
-      const file = { path, status, isHarmlessIfUnread: true };
+      const file = { path, status, isHarmlessIfUnread: hasLogName(path) };
       return !isOwnOutput(status) && mayHoldData(file, this.sinceEpochMs);
     });
   }

@@ -15,13 +15,16 @@ fs.readFileSync = (path, ...rest) =>
 require('node:os').cpus = () => [{ times: { idle: performance.now() } }];
 require('node:module').syncBuiltinESMExports();`;
 
-/** `ask` succeeds only if `answer` runs while it waits. Neither command shows that they share a file. */
+/**
+ * `ask` succeeds only if `answer` runs while it waits, and fails when it is repeated. Neither command shows that they
+ * share a file, and nobody reads it.
+ */
 const MEETING = `
 const fs = require('node:fs');
-const verb = process.argv[2];
-if (fs.existsSync('met')) process.exit(verb === 'ask' ? 1 : 0);
-if (verb === 'answer') fs.writeFileSync('answer', 'yes');
-else setInterval(() => fs.existsSync('answer') && process.exit(fs.renameSync('answer', 'met')), 50);`;
+const [answer, isAsking] = [['ans', 'wer'].join(''), process.argv[2] === 'ask'];
+if (fs.existsSync(answer)) process.exit(isAsking ? 1 : 0);
+if (isAsking) setInterval(() => fs.existsSync(answer) && process.exit(0), 50);
+else fs.writeFileSync(answer, 'yes');`;
 
 const UP = { expect: { count: 'up Member', is: 1 } };
 const FOR_EVER = { wait: '10m' };
