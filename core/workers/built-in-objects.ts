@@ -3,8 +3,8 @@
 /** What the text of a plugin's files tells about it. */
 export interface PluginCode {
   readonly usesGlobals: boolean;
-  /** Whether it may change a built-in object or module, or load a module that Node keeps. */
-  readonly mayChangeThread: boolean;
+  /** Whether it may reach an object that outlives its modules, other than by the name of a global. */
+  readonly reachesSharedState: boolean;
   /** The words of its own files, without those of npm packages. */
   readonly words: ReadonlySet<string>;
 }
@@ -27,7 +27,6 @@ interface BuiltIn {
 const CLASSES =
   'Object Function Array String Number Map Set Promise Error RegExp Date Symbol Buffer';
 const NAMESPACES = 'globalThis Math JSON Reflect console process';
-export const BUILT_IN_NAMES = `${NAMESPACES} ${CLASSES}`.split(' ');
 /** Node's own properties of these objects look like added ones, since they are enumerable. */
 const WITH_ENUMERABLE_NATIVE_KEYS = ['process', 'console', 'Error', 'Buffer', 'Buffer.prototype'];
 

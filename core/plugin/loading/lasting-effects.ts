@@ -2,13 +2,21 @@
  * Tracks whether a user's plugin may have changed this thread for good. If none has, a later run cannot tell the
  * thread from a new one, even after an edit of the plugin, because each run evaluates all its modules again.
  *
- * The text of the code decides, and errs on the side of a new thread, which only costs time.
+ * A plugin is harmless if it imports nothing but Quorate and its own files, and the globals that it names are still as
+ * they were. Any doubt means a new thread, which only costs time.
  */
 
-import { additionsToBuiltIns, type PluginCode } from '../../workers/built-in-objects.ts';
+import type { PluginCode } from '../../workers/built-in-objects.ts';
+import { GlobalSnapshot } from '../../workers/global-snapshot.ts';
 
 const codeOfPlugins = new Map<string, PluginCode>();
+let untouchedGlobals: GlobalSnapshot | undefined;
 let hasFoundEffects = false;
+
+/** Call it before a plugin loads. */
+export function rememberGlobals(): void {
+  untouchedGlobals ??= new GlobalSnapshot();
+}
 
 /**
  * Call it right after loading, before the plugin's additions to built-in objects are separated.
@@ -20,11 +28,11 @@ export function trackEffects(path: string, code: PluginCode, isReloadable: boole
 }
 
 export function hasLastingEffects(): boolean {
-  // A plugin can also add to a built-in object while it runs.
+  // A plugin can also change a built-in object while it runs.
   hasFoundEffects ||= codeOfPlugins.values().some(mayHaveEffects);
   return hasFoundEffects;
 }
 
-function mayHaveEffects(code: PluginCode): boolean {
-  return code.usesGlobals || code.mayChangeThread || additionsToBuiltIns(code).length > 0;
+function mayHaveEffects({ usesGlobals, reachesSharedState, words }: PluginCode): boolean {
+  return usesGlobals || reachesSharedState || untouchedGlobals!.mayHaveChanged(words);
 }

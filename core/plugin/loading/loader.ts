@@ -21,7 +21,7 @@ import { whileLoading } from '../../workers/traps.ts';
 import type { PluginDefinition } from '../declarations/define.ts';
 import { importFromPackage, importUserModule } from '../user-module.ts';
 import { registerReloader, registerStart } from './fresh-plugin.ts';
-import { trackEffects } from './lasting-effects.ts';
+import { rememberGlobals, trackEffects } from './lasting-effects.ts';
 import { findModuleState } from './module-state.ts';
 import { readPluginCode } from './plugin-code.ts';
 import {
@@ -71,6 +71,7 @@ export async function importPlugin(
   separateEnvironment();
   trapAllNodeApis();
 
+  rememberGlobals();
   const earlierAdditions = allAdditions();
   const { exports, reload, files, filesOfNode } = await wrapLoadError(
     resolved,

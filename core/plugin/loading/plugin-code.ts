@@ -2,23 +2,19 @@
 
 import { readText } from '../../base/input/text.ts';
 import { toPosixPath } from '../../base/util/paths.ts';
-import { BUILT_IN_NAMES, type PluginCode, wordsOf } from '../../workers/built-in-objects.ts';
+import { type PluginCode, wordsOf } from '../../workers/built-in-objects.ts';
 
 /**
  * Matches uses of the global object. `global` must be followed by code syntax, since the word also occurs in comments.
  */
 const GLOBAL_OBJECT = /\bglobalThis\b|\bglobal(\.\w|\[| as |[,;)])/;
 
-const BUILT_IN = `\\b(${BUILT_IN_NAMES.join('|')})`;
-const CHANGES_OF_THREAD: readonly RegExp[] = [
-  /\b(prototype|__proto__|[gs]etPrototypeOf)\b/,
-  // `Math.max = …`, `(Math as any)`, `Math[key]` and `Object.assign(Math, …)`.
-  new RegExp(
-    `${BUILT_IN}(\\.\\w+ *[?|&+-]*=[^=>]|\\.\\w+(\\+\\+|--)| as |\\[[^\\]])|\\(\\s*${BUILT_IN},`,
-  ),
+const ROUTES_TO_SHARED_STATE: readonly RegExp[] = [
+  /\b(prototype|__proto__|[gs]etPrototypeOf)\b|\.constructor\b/,
   /\bprocess\.env\b/,
-  // Node's modules are shared, and it never evaluates an ES module again.
-  /["']node:|\b(import|require|createRequire)\(/,
+  // Node's modules are shared, it never evaluates an ES module again, and it remembers what a `package.json` names.
+  /\b(from|import)\s*["'](?!\.\.?\/|quorate[/"'])/,
+  /\b(import|require|createRequire|getBuiltinModule|eval|Function)\s*\(/,
 ];
 
 /** @param files the plugin's main file, and those that it imports */
@@ -30,7 +26,9 @@ export function readPluginCode(main: string, files: readonly string[]): PluginCo
   );
   return {
     usesGlobals: texts.some(({ text }) => GLOBAL_OBJECT.test(text)),
-    mayChangeThread: texts.some(({ text }) => CHANGES_OF_THREAD.some((sign) => sign.test(text))),
+    reachesSharedState: texts.some(({ text }) =>
+      ROUTES_TO_SHARED_STATE.some((sign) => sign.test(text)),
+    ),
     words: new Set(pluginTexts.flatMap(({ text }) => wordsOf(text))),
   };
 }
