@@ -6,17 +6,18 @@
 import type { ScenarioResult } from '../../result/result.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { findLastWatch } from '../../timeline/watch/last-watch.ts';
-import { mayOutlastVerdict } from '../outlasting.ts';
+import { suitsLastWatch } from '../outlasting.ts';
 import type { PreparedRun } from './prepare.ts';
 
 type Watched = ScenarioResult & WatchEvidence;
 
 /** Adds `lastWatch` if the checks have lasted. Anything else is left to a replay, which the judge then asks for. */
 export async function playLastWatch(run: PreparedRun, result: Watched): Promise<Watched> {
-  const { timelineRun, coordinator, scenario, startedAtMs } = run;
+  const { timelineRun, coordinator, scenario, options, mode, startedAtMs } = run;
   const { runWatch, timeline } = timelineRun;
   const hasPassed = result.passed && result.expectedFailure === undefined;
-  if (!runWatch || !hasPassed || !timeline.mayResume || !suitsLastWatch(run)) return result;
+  if (!runWatch || !hasPassed || !timeline.mayResume || !suitsLastWatch(scenario, options, mode))
+    return result;
 
   const experiment = findLastWatch(runWatch.record, scenario);
   if (!experiment) return result;
@@ -29,9 +30,4 @@ export async function playLastWatch(run: PreparedRun, result: Watched): Promise<
   await coordinator.resume(() => watch.hasFailed);
   const lastWatch = watch.result && { experiment, result: watch.result };
   return { ...sealed, lastWatch, wallTimeMs: performance.now() - startedAtMs };
-}
-
-/** With a thread for each host, the watch alone would cost more than an inline replay. */
-function suitsLastWatch({ scenario, options, mode }: PreparedRun): boolean {
-  return options.executor === 'inline' && !options.replays && mayOutlastVerdict(scenario, mode);
 }

@@ -25,7 +25,7 @@ import { loadClusterRegistry } from '../machines.ts';
 import type { RunHooks, RunMode } from '../modes/run-mode.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
-import { mayOutlastVerdict } from '../outlasting.ts';
+import { suitsLongerWait } from '../outlasting.ts';
 import { filterConsole } from '../plugin-console.ts';
 import { adaptScenario } from '../replay/adapt-scenario.ts';
 import { budgetGuard } from '../replay/budget.ts';
@@ -136,7 +136,7 @@ function createTimelineRun(
   timeline.lane.progress = options.progress;
   const { tracker = new ReadTracker() } = options;
   const view = new ObservedCluster(timeline, tracker, names, hosts, mode.maxKeptEvents);
-  const keepsMissedWait = options.onFailedCheck !== undefined && mayOutlastVerdict(scenario, mode);
+  const keepsMissedWait = suitsLongerWait(scenario, options, mode);
   return new TimelineRun(timeline, view, registry, scenario, mode, { ...options, keepsMissedWait });
 }
 

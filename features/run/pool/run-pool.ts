@@ -148,6 +148,7 @@ export class RunPool {
     const { scenario, options, client } = request;
 
     const steps: StepResult[] = [];
+    let failedRun: ScenarioResult | undefined;
     const reached = new SharedArrayBuffer(8);
     const watchdog = new Watchdog(scenario, watchdogSeconds(), () => this.stopped);
     const { board, abort } = watchdog;
@@ -159,6 +160,7 @@ export class RunPool {
     const { port1, port2 } = new MessageChannel();
     port1.on('message', (message: RunMessage) => {
       if (message.kind === 'step') steps.push(message.step);
+      if (message.kind === 'failed-check') failedRun = message.result;
       forward(message, request, port1);
     });
 
@@ -203,6 +205,9 @@ export class RunPool {
       request.signal?.removeEventListener('abort', stop);
       this.stopFlags.delete(flag);
     }
+
+    // Only the longer wait has been lost.
+    if (failedRun) return { result: failedRun, lines: [] };
 
     const wallTimeMs = performance.now() - startedAt;
     const reachedMs = new Float64Array(reached)[0]!;
