@@ -43,6 +43,8 @@ export interface BesideBuild {
 const REPEATS = 3;
 const THREADS = ['--executor', 'threads'] as const;
 const INLINE = ['--executor', 'inline'] as const;
+/** For the cases that measure the simulator. Many have no check, which a strict run would not pass. */
+export const PLAIN = '--no-strict';
 
 export interface Command {
   readonly name: string;
@@ -98,7 +100,7 @@ const DEFAULT = [] as const;
 
 const large = (name: string, yaml: string, flags: readonly string[] = INLINE): Command => ({
   ...{ name: `${name}, ${flags[1] ?? 'default'}`, yaml },
-  ...{ flags, repeats: 1 },
+  ...{ flags: [...flags, PLAIN], repeats: 1 },
 });
 
 const RACK = large('rack lost: 200 DataNodes', rackLost(200));
@@ -123,7 +125,7 @@ const strictCase = (name: string, yamls: readonly string[], isStrict = true): Cu
   name: `strict: ${name}, ${isStrict ? 'strict' : 'plain'}`,
   words: () => [
     ...['run', ...yamls.map((yaml) => fileOf(yaml)), ...INLINE, '--jobs', '1'],
-    ...(isStrict ? [] : ['--no-strict']),
+    ...(isStrict ? [] : [PLAIN]),
   ],
   warmUps: 1,
 });
@@ -164,7 +166,7 @@ export const SHOWN_COMMANDS: readonly Command[] = [
   sweep('a storm of HDFS', storm(), 100),
   ...[INLINE, THREADS].map((flags) => ({
     ...{ name: `large file: 300 MiB are put, ${flags[1]}`, yaml: largeFile() },
-    flags,
+    flags: [...flags, PLAIN],
   })),
   RACK,
   RACK_BY_DEFAULT,
@@ -202,7 +204,7 @@ const CASES: readonly BenchCase[] = [
   ...LABS,
   ...[INLINE, THREADS].flatMap((flags) => [
     { name: `HDFS fails over, ${flags[1]}`, yaml: failover(), flags },
-    { name: `an idle hour of 3 servers, ${flags[1]}`, yaml: idleHour(), flags },
+    { name: `an idle hour of 3 servers, ${flags[1]}`, yaml: idleHour(), flags: [...flags, PLAIN] },
   ]),
   {
     name: 'HDFS fails over, 50 seeds on one thread',
@@ -210,8 +212,8 @@ const CASES: readonly BenchCase[] = [
     flags: ['--seeds', '1..50', '-j', '1'],
   },
   { name: 'an ensemble of 50 starts and elects', yaml: ensembleOf(50), flags: INLINE },
-  { name: '100 DataNodes start', yaml: withDataNodes(100), flags: INLINE },
-  { name: '300 DataNodes start', yaml: withDataNodes(300), flags: INLINE },
+  { name: '100 DataNodes start', yaml: withDataNodes(100), flags: [...INLINE, PLAIN] },
+  { name: '300 DataNodes start', yaml: withDataNodes(300), flags: [...INLINE, PLAIN] },
   ...SHOWN_COMMANDS,
   ...TIMED_COMMANDS,
 ];

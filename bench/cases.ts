@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
 import { type AssessFigures, timeAssess } from './assess.ts';
-import { SHOWN_COMMANDS, wordsOf } from './beside-build.ts';
+import { PLAIN, SHOWN_COMMANDS, wordsOf } from './beside-build.ts';
 import { logOf } from './command-inputs.ts';
 import { TIMED_COMMANDS } from './commands.ts';
 import type { Figure } from './figure.ts';
@@ -135,7 +135,10 @@ function figure(name: string, unit: string, more: boolean, measure: () => Promis
 }
 
 function large(name: string, yaml: string): readonly Figure[] {
-  return used(name, () => ({ build: BUILD, words: ['run', fileOf(yaml), '--executor', 'inline'] }));
+  return used(name, () => ({
+    build: BUILD,
+    words: ['run', fileOf(yaml), '--executor', 'inline', PLAIN],
+  }));
 }
 
 /** CPU time and peak memory of one run of a command. */

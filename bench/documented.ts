@@ -13,7 +13,48 @@ const large = (title: string, name = title): Row => [
   `${name}, peak memory`,
 ];
 
+const command = (title: string, name: string): Row => [
+  title,
+  `command: ${name}, small, CPU time`,
+  `command: ${name}, large, CPU time`,
+];
+const busy = (cluster: string, workload: string, minutes: number): Row => [
+  `\`${cluster}/${workload}\`, ${minutes} min`,
+  ...[minutes, 10 * minutes].flatMap((length) =>
+    large(`busy: ${cluster}, ${length} min, inline`).slice(1),
+  ),
+];
+
 export const DOCUMENTED = {
+  commands: [
+    command('`init`; large: with `--conf`†', 'init'),
+    command('`validate`†', 'validate'),
+    command(
+      '`validate` with a directory for each host†; small: 50 hosts',
+      'validate with host directories',
+    ),
+    command('`list`; large: 100 files', 'list'),
+    command('`explain`†', 'explain'),
+    command('`schema`†', 'schema'),
+    command('`conf export`†', 'conf export'),
+    command('`run --no-strict`', 'run, plain'),
+    command('`run --no-strict`, with a thread per host', 'run, plain with threads'),
+    command('`run`', 'run, strict'),
+    command('`run` with a plugin of your own', 'run with a plugin, inline'),
+    command('The same with a thread per host', 'run with a plugin, threads'),
+    command('`run --no-strict` with the HTML reporter', 'HTML reporter'),
+    command('The same with the six other reporters', 'other reporters'),
+    command('`run` of a scenario that fails', 'a failure'),
+    command('`shell`, until it is ready', 'shell start'),
+    command('`serve`, until it is ready', 'serve start'),
+    command('`ui`, until it is ready; large: 100 files', 'ui start'),
+    command('`explore`, one storm', 'explore one storm'),
+    command('`assess --quick`, until the first row', 'assess, first row'),
+    command('`troubles`; large: a log instead of one message', 'troubles'),
+    command('`merge-reports`; large: 40 runs to HTML', 'merge-reports'),
+    command('`play` of `quorate/test`', 'play'),
+  ],
+  busy: [busy('hdfs-ha', 'append', 4), busy('hbase', 'rows', 10), busy('zookeeper', 'counters', 8)],
   labs: [
     lab('ZooKeeper', 'the lab'),
     lab('HDFS', 'the HDFS lab'),

@@ -21,6 +21,11 @@ export function performancePage(): string {
     );
   return filledIn('docs/evidence/performance.md', {
     machine: `Machine: ${cores} cores${processor ? `, ${processor}` : ''}, Linux, Node ${node.slice(1)}.`,
+    commands: tableOf(['Command', 'Small', 'Large'], DOCUMENTED.commands),
+    busy: tableOf(
+      ['Workload', 'CPU time', 'Peak memory', 'Ten times as long: CPU time', 'Peak memory'],
+      DOCUMENTED.busy,
+    ),
     labs: tableOf(['Lab', 'One thread', 'A thread per host'], DOCUMENTED.labs),
     engine: tableOf(['Scenario', 'Time'], DOCUMENTED.engine),
     sweeps: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.sweeps),
