@@ -163,7 +163,7 @@ const LABS = ['zk-ensemble', 'ha-hdfs', 'yarn-ha', 'full-stack'].flatMap((folder
 export const SHOWN_COMMANDS: readonly Command[] = [
   sweep('failover.yaml', 'ha-hdfs/failover.yaml', 200),
   sweep('random-faults.yaml', 'full-stack/random-faults.yaml', 10),
-  sweep('a storm of HDFS', storm(), 100),
+  sweep('a storm of HDFS', storm(), 20),
   ...[INLINE, THREADS].map((flags) => ({
     ...{ name: `large file: 300 MiB are put, ${flags[1]}`, yaml: largeFile() },
     flags: [...flags, PLAIN],

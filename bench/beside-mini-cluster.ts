@@ -6,6 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findJdks } from '../features/real/machine/jdk.ts';
 import type { TimesBeside } from './beside-turmoil.ts';
 import { CLI, SOURCES } from './places.ts';
 import { fileOf } from './play.ts';
@@ -14,6 +15,8 @@ import { miniCluster } from './scenarios.ts';
 
 const THEIRS = join(SOURCES, 'bench/MiniCluster.java');
 const VERSION = '3.3.6';
+/** On later releases that Hadoop fails, and its threads keep the process alive. */
+const MAX_JAVA = 17;
 const PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.6.1';
 
 const POM = `<project>
@@ -41,8 +44,11 @@ const POM = `<project>
 </project>
 `;
 
-/** @throws Error if there is no Maven or Java, or the test cluster cannot be fetched */
+/** @throws Error if there is no Maven or suitable Java, or the test cluster cannot be fetched */
 export function besideMiniCluster(report: (row: TimesBeside) => void): void {
+  const jdk = findJdks().find(({ version }) => Number.parseInt(version, 10) <= MAX_JAVA);
+  if (!jdk) throw new Error(`Hadoop ${VERSION} needs Java ${MAX_JAVA} or earlier`);
+
   const folder = join(tmpdir(), 'quorate-bench-mini-cluster');
   const path = join(folder, 'class-path');
   mkdirSync(folder, { recursive: true });
@@ -54,6 +60,6 @@ export function besideMiniCluster(report: (row: TimesBeside) => void): void {
   report({
     name: 'HDFS starts, takes 100 files and fails over, MiniQJMHACluster',
     oursMs: run(process.execPath, [CLI, 'run', fileOf(miniCluster()), '--executor', 'inline']),
-    theirsMs: run('java', ['-cp', classPath, THEIRS], folder),
+    theirsMs: run(join(jdk.home, 'bin/java'), ['-cp', classPath, THEIRS], folder),
   });
 }

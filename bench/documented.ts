@@ -74,7 +74,7 @@ export const DOCUMENTED = {
   ],
   sweeps: [
     large('`ha-hdfs/failover.yaml`, 200 seeds', 'sweep: failover.yaml, 200 seeds'),
-    large('A storm of HDFS, 100 seeds', 'sweep: a storm of HDFS, 100 seeds'),
+    large('A storm of HDFS, 20 seeds', 'sweep: a storm of HDFS, 20 seeds'),
     large('`full-stack/random-faults.yaml`, 10 seeds', 'sweep: random-faults.yaml, 10 seeds'),
   ],
   files: [
