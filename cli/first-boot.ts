@@ -16,7 +16,6 @@ import { loadProject } from '../features/import/load-project.ts';
 import { runScenario } from '../features/run/run.ts';
 import { placeOfKey } from '../features/trials/user-keys.ts';
 import { logOf, startFailureOf } from '../features/trials/working-services.ts';
-import { sectionsOf } from '../report/diagnosis/failure-fields.ts';
 import { SecretMask } from '../report/redaction/secret-mask.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import { humanDuration } from '../report/text/units.ts';
@@ -124,13 +123,12 @@ function explainFailure(
     ({ why }) => `This assumption may be the cause: ${why}`,
   );
 
-  const { cause, next } = sectionsOf(result.failure!);
-  const { warning } = next;
+  const { causes, warning } = result.failure!;
   const hints = warning
     ? [describeWarning(inSource(warning, imported))]
     : guessLines.slice(0, MAX_HINTS);
   const failureLines = [
-    ...cause.chain.map(({ sentence }) => sentence),
+    ...causes.map(({ sentence }) => sentence),
     ...hints,
     ...log.filter((line) => !line.includes(' WARN ')),
   ];

@@ -23,7 +23,6 @@ import {
 import { fatalWarnings } from '../features/trials/user-keys.ts';
 import { logOf } from '../features/trials/working-services.ts';
 import { yamlLines } from '../features/trials/yaml-text.ts';
-import { sectionsOf } from '../report/diagnosis/failure-fields.ts';
 import { SecretMask } from '../report/redaction/secret-mask.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import {
@@ -78,10 +77,10 @@ export function describeRuledOutClients(ruledOut: RuledOutClients): string[] {
 
 /** The daemon's error that confirms the warning. A job's client may learn only that its tasks failed. */
 function symptomOfWarning(failure: Failure, { registry }: LoadedCluster): string[] {
-  const { errors, next } = sectionsOf(failure);
-  const symptoms = registry.advice.get(next.warning?.code ?? '')?.definition.symptoms ?? [];
+  const { said = [], daemonErrors = [], warning } = failure;
+  const symptoms = registry.advice.get(warning?.code ?? '')?.definition.symptoms ?? [];
 
-  return [...errors.operations, ...errors.logged]
+  return [...said, ...daemonErrors]
     .map(({ sentence }) => sentence)
     .filter((error) => symptoms.some((part) => error.includes(part)))
     .slice(0, 1);

@@ -3,17 +3,11 @@
 import { hostNames, type ShortHostNames } from '../core/base/util/host-names.ts';
 import type { FailingCall } from '../core/result/call-log.ts';
 import { mapCaveatHosts } from '../core/result/caveats.ts';
-import type { Failure } from '../core/result/failure.ts';
+import type { Failure, NowFields } from '../core/result/failure.ts';
 import type { CauseLink, HostCondition, StepRecord } from '../core/result/failure-facts.ts';
 import type { StepResult } from '../core/result/step.ts';
 import { stepTitle } from '../core/scenario/step-title.ts';
-import { sectionsOf, toFailure } from './diagnosis/failure-fields.ts';
-import {
-  type CheckSection,
-  type FailureSections,
-  type NowSection,
-  quotedError,
-} from './diagnosis/sections.ts';
+import { quotedError } from './diagnosis/failure-queries.ts';
 import type { ScenarioReport } from './reporter.ts';
 
 /** Shortens the host names in a result, except in program output, where an error may be about the full name. */
@@ -57,81 +51,58 @@ function shownStep(step: StepResult, names: ShortHostNames): StepResult {
 }
 
 function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: boolean): Failure {
-  const { check, failedCommands, waited, now, calls, errors, timeline, cause, next, addresses } =
-    sectionsOf(failure);
-  const { longerRun } = next;
+  const { during, lastChange, log, later } = failure;
+  const inLinks = <Link extends CauseLink>(links: readonly Link[] | undefined) =>
+    links && shownLinks(links, names);
 
-  const shown: FailureSections = {
-    check: shownCheck(check, names, isOfCommand),
-    failedCommands: failedCommands.map((command) => withShortNames(command, names)),
-    waited,
-    now: shownNow(now, names),
-    calls: calls.map((call) => shownCall(call, names)),
-    errors: {
-      ...errors,
-      operations: shownLinks(errors.operations, names),
-      logged: withShortHosts(errors.logged, names),
-      log: errors.log && { ...errors.log, host: names.of(errors.log.host) },
-    },
-    timeline: {
-      ...timeline,
-      steps: timeline.steps.map((step) => shownRecord(step, names)),
-      leaderChanges: shownLinks(timeline.leaderChanges, names),
-      ineffectiveActions: withShortHosts(timeline.ineffectiveActions, names),
-      userEvents: shownLinks(timeline.userEvents, names),
-      recentEvents: shownLinks(timeline.recentEvents, names),
-    },
-    cause: {
-      ...cause,
-      chain: shownLinks(cause.chain, names),
-      otherFaults: shownLinks(cause.otherFaults, names),
-      suspectedEdits: shownLinks(cause.suspectedEdits, names),
-    },
-    next: {
-      ...next,
-      longerRun: longerRun && {
-        ...longerRun,
-        timeOuts: shownLinks(longerRun.timeOuts ?? [], names),
-      },
-    },
-    addresses: withShortHosts(addresses, names),
+  return {
+    ...failure,
+    ...shownCheck(failure, names, isOfCommand),
+    ...shownNow(failure, names),
+    during: during?.map((step) => ({ ...step, ...shownStep(step, names) })),
+    evidence: inLinks(failure.evidence),
+    checkEvents: inLinks(failure.checkEvents),
+    lossEvents: inLinks(failure.lossEvents),
+    lastChange: lastChange && shownLink(lastChange, names),
+    failedCommands: failure.failedCommands?.map((command) => withShortNames(command, names)),
+    calls: failure.calls?.map((call) => shownCall(call, names)),
+    said: inLinks(failure.said),
+    daemonErrors: withShortHosts(failure.daemonErrors, names),
+    log: log && { ...log, host: names.of(log.host) },
+    timeline: failure.timeline?.map((step) => shownRecord(step, names)),
+    leaderChanges: inLinks(failure.leaderChanges),
+    actions: withShortHosts(failure.actions, names),
+    ownEvents: inLinks(failure.ownEvents),
+    lastEvents: shownLinks(failure.lastEvents, names),
+    causes: shownLinks(failure.causes, names),
+    faults: inLinks(failure.faults),
+    suspects: inLinks(failure.suspects),
+    later: later && { ...later, timeOuts: inLinks(later.timeOuts) },
+    addresses: withShortHosts(failure.addresses, names),
   };
-
-  // The commands to replay the run, and the result of `--why`, are in no section.
-  return { ...failure, ...toFailure(shown) };
 }
 
 function shownCheck(
-  check: CheckSection,
+  { message, expected, actual, comparable }: Failure,
   names: ShortHostNames,
   isOfCommand: boolean,
-): CheckSection {
-  const { message, expected, actual, comparable, during, evidence, znodeChange } = check;
-  const shown = {
-    ...check,
-    during: during.map((step) => ({ ...step, ...shownStep(step, names) })),
-    evidence: shownLinks(evidence, names),
-    events: shownLinks(check.events, names),
-    znodeChange: znodeChange && shownLink(znodeChange, names),
-  };
-
+): Pick<Failure, 'message' | 'actual'> {
   // Keep full names if the check compared values, since the domain may be the only difference.
-  if (isOfCommand || comparable || expected?.includes(names.domain)) return shown;
-  return { ...shown, message: names.inText(message), actual: actual && names.inText(actual) };
+  if (isOfCommand || comparable || expected?.includes(names.domain)) return { message, actual };
+  return { message: names.inText(message), actual: actual && names.inText(actual) };
 }
 
-function shownNow(now: NowSection, names: ShortHostNames): NowSection {
+function shownNow(now: NowFields, names: ShortHostNames): NowFields {
   const { conditions, daemons, awaits, state } = now;
 
   return {
-    ...now,
-    conditions: conditions.map((condition) => shownCondition(condition, names)),
-    addressMismatches: now.addressMismatches.map((mismatch) => ({
+    conditions: conditions?.map((condition) => shownCondition(condition, names)),
+    addressMismatches: now.addressMismatches?.map((mismatch) => ({
       ...mismatch,
       host: names.of(mismatch.host),
       clients: mismatch.clients.map(names.of),
     })),
-    drift: now.drift.map((drift) => ({
+    drift: now.drift?.map((drift) => ({
       ...drift,
       variants: drift.variants.map((variant) => ({
         ...variant,
@@ -141,11 +112,11 @@ function shownNow(now: NowSection, names: ShortHostNames): NowSection {
     daemons: daemons && {
       ...daemons,
       broken: withShortHosts(daemons.broken, names),
-      unstartedDaemons: withShortHosts(daemons.unstartedDaemons ?? [], names),
+      unstartedDaemons: withShortHosts(daemons.unstartedDaemons, names),
       ...(daemons.recovery && { recovery: shownLinks(daemons.recovery, names) }),
     },
     awaits: withShortHosts(awaits, names),
-    state: { ...state, lines: state.lines.map(names.inText) },
+    state: state.map(names.inText),
   };
 }
 
@@ -196,8 +167,8 @@ function shownLinks<Link extends CauseLink>(links: readonly Link[], names: Short
 }
 
 function withShortHosts<Item extends { readonly host: string }>(
-  items: readonly Item[],
+  items: readonly Item[] | undefined,
   names: ShortHostNames,
 ): Item[] {
-  return items.map((item) => ({ ...item, host: names.of(item.host) }));
+  return (items ?? []).map((item) => ({ ...item, host: names.of(item.host) }));
 }

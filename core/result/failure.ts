@@ -22,7 +22,7 @@ import type { StepResult } from './step.ts';
  * The failure of a check or run. In the translatable `messages`, all lines of `state` count as one message.
  *
  * A failure is flat, so it has the required fields of every group, with empty values where they do not
- * apply.
+ * apply. An optional list is absent if nothing was found, or if the release that stored the result did not look for it.
  */
 export interface Failure
   extends CommonFields,
@@ -34,7 +34,7 @@ export interface Failure
     ExperimentFields {}
 
 /** What failed, where and when. These apply to every kind of failure. */
-export interface CommonFields extends Translatable {
+interface CommonFields extends Translatable {
   /**
    * `expectation`, `selector`, `invariant`, `always`, `never`, `whenever`, `sometimes`, `fault` (no effect),
    * `strict` (a note), `fails` (required failure missing), `undecided` (a served run was stopped too early), or a code of the error table.
@@ -57,7 +57,7 @@ export interface CommonFields extends Translatable {
 }
 
 /** A failed check, which may also be that of a command's result. */
-export interface CheckFields {
+interface CheckFields {
   readonly expected: string | undefined;
   readonly actual: string | undefined;
   /** How many times the check was evaluated or the command was run. */
@@ -83,7 +83,7 @@ export interface CheckFields {
 }
 
 /** A command that gave the wrong result, or none. */
-export interface CommandFields {
+interface CommandFields {
   /** Whether `expected` and `actual` can be compared line by line. */
   readonly comparable: boolean;
   /** If a long `actual` lacks the text of a `contains`: its most similar line, which reports show instead. */
@@ -95,7 +95,7 @@ export interface CommandFields {
 }
 
 /** A broken invariant, or a history that is not linearizable. */
-export interface InvariantFields {
+interface InvariantFields {
   /** For a failure of no step, such as an invariant's: the steps that were running, each group before its steps. */
   readonly during?: readonly InterruptedStep[];
   /** For a non-linearizable history: a few operations in a valid order, then the operation that cannot follow. */
@@ -108,7 +108,7 @@ interface DefectFields {
   readonly detail: string | undefined;
 }
 
-/** What the diagnosis found, grouped like its sections in report/diagnosis/sections.ts. */
+/** What report/diagnosis found. */
 interface DiagnosisFields extends NowFields, ErrorFields, TimelineFields, CauseFields {
   /** The commands that failed although no step expected it, and no script handled it, oldest first. */
   readonly failedCommands?: readonly UnexpectedFailure[];
@@ -124,7 +124,7 @@ interface DiagnosisFields extends NowFields, ErrorFields, TimelineFields, CauseF
 }
 
 /** The cluster at the end of the run. */
-interface NowFields {
+export interface NowFields {
   /** If the run went on after the failure: the time of `conditions`, `daemons` and `state`. */
   readonly stateAtMs?: number;
   /** Why daemons, jobs and regions are waiting at the end of the run, as they say themselves. */
@@ -144,7 +144,7 @@ interface NowFields {
 }
 
 /** The errors that programs reported. */
-interface ErrorFields {
+export interface ErrorFields {
   /** For a metric that missed its limit: the errors of the workload's operations, most frequent first. */
   readonly said?: readonly CauseLink[];
   /** Errors and warnings that daemons logged during the timeline. Recent, repeated ones come first. */
@@ -156,7 +156,7 @@ interface ErrorFields {
 }
 
 /** What happened, whether or not it led to the failure. */
-interface TimelineFields {
+export interface TimelineFields {
   /** The properties that the scenario's own file sets in its cluster. */
   readonly ownSettings?: readonly OwnSetting[];
   /** The faults and other steps that changed something, with their effects, oldest first. */
@@ -174,7 +174,7 @@ interface TimelineFields {
 }
 
 /** What led to the failure, and what else may have. */
-interface CauseFields {
+export interface CauseFields {
   /** The causal chain from the failure back to a timeline step, most immediate cause first. */
   readonly causes: readonly CauseLink[];
   /** The properties of the timeouts in `causes`, or else of those that broke a required service. */

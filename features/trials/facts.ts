@@ -8,7 +8,6 @@ import type { OutageResult } from '../../core/result/outage.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { CommandResult } from '../../core/result/step.ts';
 import { isHistoryUndecided } from '../../core/result/verdict.ts';
-import { sectionsOf } from '../../report/diagnosis/failure-fields.ts';
 import type { Plain } from './yaml-text.ts';
 
 /** When a scenario checks that the service works. */
@@ -22,7 +21,7 @@ export function extractFailureFacts(
 ): FailureFacts {
   const { failure, steps, workloads, measures, warnings = [] } = result;
   const { violations = [], outages = [], timeouts = [] } = failure ?? {};
-  const causes = failure ? sectionsOf(failure).cause.chain : [];
+  const causes = failure?.causes ?? [];
   const step = steps.find(({ path, passed }) => path === failure?.step && !passed)?.name;
   const [daemon] = violationsOfKind(violations, 'daemon');
   // A workload that is slower than the user's `always` allows has not failed.

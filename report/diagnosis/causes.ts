@@ -31,6 +31,7 @@
 import { unique } from '../../core/base/util/lists.ts';
 import { displayPath, isPath, toPosixPath } from '../../core/base/util/paths.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
+import type { CauseFields } from '../../core/result/failure.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LogWarning } from '../../core/simulator/host/records/log-warnings.ts';
@@ -46,16 +47,15 @@ import { type CompletedChain, ErrorChain } from './error-chain.ts';
 import { placeInStack } from './error-text.ts';
 import { type Explainer, eventsOf } from './explainer.ts';
 import { isAboutScenario, isDefect } from './failure-kinds.ts';
+import { endsAtCause } from './failure-queries.ts';
 import { isInForce } from './injected-faults.ts';
 import type { LostDaemon } from './lost-daemons.ts';
-import { type CauseSection, endsAtCause } from './sections.ts';
 import { type FailedCommand, findSymptoms, type SymptomSources } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { Usage } from './usage.ts';
 
-export interface Causes {
+export interface Causes extends CauseFields {
   readonly diagnosis: Diagnosis | undefined;
-  readonly section: CauseSection;
 }
 
 /** A chain, and the steps outside it that may have led to the failure too. */
@@ -118,13 +118,13 @@ export async function findCauses(draft: FailureDraft, sources: CauseSources): Pr
   const diagnosis = diagnoseFailure(draft, subjects, { ...hostRecords, command: auditedCommand });
   const { chain, faults, edits } = await traceCauses(draft, diagnosis, sources);
 
-  const section: CauseSection = {
-    chain: withoutFailedStep(chain, explainer.traceIndex.sources.stepAt(draft.step ?? '')?.at),
-    timeoutKeys: timeoutKeysBehind(eventsOf(diagnosis?.parts), chain, hostRecords.analyzer),
-    otherFaults: faults.map((step) => explainer.linkTo(step)),
-    suspectedEdits: edits.map((step) => explainer.linkTo(step)),
+  return {
+    diagnosis,
+    causes: withoutFailedStep(chain, explainer.traceIndex.sources.stepAt(draft.step ?? '')?.at),
+    timeouts: timeoutKeysBehind(eventsOf(diagnosis?.parts), chain, hostRecords.analyzer),
+    faults: faults.map((step) => explainer.linkTo(step)),
+    suspects: edits.map((step) => explainer.linkTo(step)),
   };
-  return { diagnosis, section };
 }
 
 async function traceCauses(
@@ -196,7 +196,7 @@ function timeoutKeysBehind(
 ): string[] {
   const keys = timeoutKeys(events);
   const [failedEvent] = events;
-  if (keys.length > 0 || !failedEvent || endsAtCause({ chain })) return keys;
+  if (keys.length > 0 || !failedEvent || endsAtCause({ causes: chain })) return keys;
 
   return timeoutKeys(analyzer.eventsOfDependencies(failedEvent));
 }

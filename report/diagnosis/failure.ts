@@ -1,12 +1,13 @@
 /**
- * Diagnoses a failure. The input is a `FailureDraft`, which says what failed. One function builds each section of the
- * report (sections.ts), and causes.ts finds out why it failed.
+ * Diagnoses a failure. The input is a `FailureDraft`, which says what failed. One function builds each group of the
+ * fields of a `Failure`, and causes.ts finds out why it failed.
  */
 
 import { english, joinTexts, render } from '../../core/base/errors/message.ts';
 import { ADDRESS_IN_TEXT } from '../../core/base/util/host-names.ts';
-import type { Failure } from '../../core/result/failure.ts';
+import type { ErrorFields, Failure, NowFields, TimelineFields } from '../../core/result/failure.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import type { OutageResult } from '../../core/result/outage.ts';
 import type { EndedRun } from '../../core/runner/run-explainer.ts';
 import { LOST_WRITES } from '../../core/scenario/fails.ts';
 import { placeInUsersFile } from '../../core/scenario/set-up-place.ts';
@@ -22,7 +23,6 @@ import { type FailureContext, readFailureContext } from './context.ts';
 import { isOfWorkload } from './diagnose.ts';
 import { eventsOf } from './explainer.ts';
 import { unexpectedFailures } from './failed-commands.ts';
-import { toFailure } from './failure-fields.ts';
 import { isDefect, isFailedCheck } from './failure-kinds.ts';
 import { describeFinalState } from './final-state.ts';
 import { fixFor } from './fixes.ts';
@@ -33,14 +33,6 @@ import { describeLosses } from './lost-daemons.ts';
 import { ineffectiveActions } from './operator-actions.ts';
 import { withRecovery } from './recovery.ts';
 import { timeoutsBeforeTakeover } from './running-timeouts.ts';
-import type {
-  CheckSection,
-  ErrorsSection,
-  FailureSections,
-  NowSection,
-  TimelineSection,
-  WaitedSection,
-} from './sections.ts';
 import { stepRecords } from './step-records.ts';
 import { ownSettings } from './step-settings.ts';
 import { explainOutage, pendingTimeouts, waitsOfCommand } from './time-spent.ts';
@@ -51,38 +43,43 @@ const MAX_OPERATION_ERRORS = 3;
 
 export async function explainFailure(draft: FailureDraft, run: EndedRun): Promise<Failure> {
   const context = await readFailureContext(draft, run);
-  return toFailure(await diagnoseSections(context));
-}
+  const { timelineRun, hostRecords } = context;
 
-async function diagnoseSections(context: FailureContext): Promise<FailureSections> {
-  const { draft, timelineRun, hostRecords } = context;
-
-  const waited = waitedSection(context);
-  const { diagnosis, section: cause } = await findCauses(draft, context);
+  const waited = waitedFields(context);
+  const { diagnosis, causes, ...otherCauseFields } = await findCauses(draft, context);
   const chainEvents = eventsOf(diagnosis?.parts);
   const logs = await readLogEvidence(context, diagnosis, waited.outages);
 
-  const now = nowSection(context, logs, chainEvents[0]);
-  const errors = errorsSection(context, logs);
-  const warning = await linkedWarning({ waited, now, errors, cause }, context);
-  const sections: FailureSections = {
-    check: checkSection(context),
-    failedCommands: unexpectedFailures(context),
-    waited,
-    now,
-    calls: [],
-    errors,
-    timeline: timelineSection(context, logs, chainEvents[0]),
-    cause,
-    next: { warning, fix: fixFor(draft, timelineRun, hostRecords), longerRun: undefined },
-    addresses: [],
-  };
+  const now = nowFields(context, logs, chainEvents[0]);
+  const state = describeFinalState(timelineRun);
+  const errors = errorFields(context, logs);
+  const warning = await linkedWarning({ ...waited, ...now, ...errors, causes }, context);
 
-  // Which calls and addresses matter depends on the other sections.
-  return withAddresses(await withCalls(sections, context, chainEvents), timelineRun);
+  const rendered = render({
+    ...checkFields(context),
+    ...checkEventFields(context),
+    failedCommands: unexpectedFailures(context),
+    ...waited,
+    ...now,
+    state: joinTexts(state, '\n'),
+    ...errors,
+    detail: draft.detail ?? (draft.about && context.outcome.details.get(draft.about.lane)),
+    ...timelineFields(context, logs),
+    ...otherCauseFields,
+    warning,
+    hint: fixFor(draft, timelineRun, hostRecords),
+    causes,
+    lastEvents: recentEvents(context, chainEvents[0]),
+  });
+  // The state is one text under `messages`, but a list of lines here.
+  const failure: Failure = { ...rendered, state: state.map(english) };
+
+  // Which calls and addresses matter depends on the other fields.
+  const located = await withCalls(failure, context, chainEvents);
+  return withoutEmptyLists(withAddresses(located, timelineRun));
 }
 
-function checkSection(context: FailureContext): CheckSection {
+function checkFields(context: FailureContext) {
   const { draft, timelineRun, atMs } = context;
 
   return render({
@@ -106,11 +103,14 @@ function checkSection(context: FailureContext): CheckSection {
     otherFailures: otherFailuresWithEvents(context),
     violations: draft.violations ?? [],
     evidence: jointEvidence(context),
-    events: findCheckEvents(context),
-    isLoss: draft.lostWrites !== undefined,
-    znodeChange: undefined,
     exit: draft.exit,
   });
+}
+
+function checkEventFields(context: FailureContext): Pick<Failure, 'checkEvents' | 'lossEvents'> {
+  const events = findCheckEvents(context);
+  const isLoss = context.draft.lostWrites !== undefined;
+  return { checkEvents: isLoss ? [] : events, lossEvents: isLoss ? events : [] };
 }
 
 /** The events that made the check fail together. A single one is left to the chain of causes. */
@@ -123,7 +123,7 @@ function jointEvidence({ evidence, lost, explainer }: FailureContext): CauseLink
   return links.length > 1 ? links : [];
 }
 
-function waitedSection(context: FailureContext): WaitedSection {
+function waitedFields(context: FailureContext): Required<Pick<Failure, 'outages' | 'waits'>> {
   const { timelineRun, reader, hostRecords, command, runningTimeouts } = context;
   const masterTimeouts = timeoutsBeforeTakeover(runningTimeouts, hostRecords.traceIndex);
   const outages = timelineRun.workloads.checkedOutages.map(({ model, outage }) =>
@@ -132,16 +132,12 @@ function waitedSection(context: FailureContext): WaitedSection {
 
   return {
     outages: outages.length > 0 ? outages : outagesBehindLatency(context),
-    commandWaits: command ? waitsOfCommand(command, hostRecords.end, hostRecords.traceIndex) : [],
+    waits: command ? waitsOfCommand(command, hostRecords.end, hostRecords.traceIndex) : [],
   };
 }
 
 /** Omits a wait that no timeout explains, since it would only repeat that operations were slow. */
-function outagesBehindLatency({
-  draft,
-  timelineRun,
-  reader,
-}: FailureContext): WaitedSection['outages'] {
+function outagesBehindLatency({ draft, timelineRun, reader }: FailureContext): OutageResult[] {
   return (draft.violations ?? [])
     .filter((violation) => violation.kind === 'measure')
     .flatMap(({ measure }) => timelineRun.workloads.outagesBehind(measure))
@@ -149,18 +145,17 @@ function outagesBehindLatency({
     .filter(({ spent }) => spent.length > 0);
 }
 
-function nowSection(
+function nowFields(
   context: FailureContext,
   { daemons }: LogEvidence,
   chainStart: TraceRecord | undefined,
-): NowSection {
+): Omit<NowFields, 'state'> {
   const { draft, timelineRun, hostRecords, conditions, runningTimeouts, relevantPlugins } = context;
   const hasGoneOn = timelineRun.timeline.now > hostRecords.end + MAX_STATE_AGE_US;
   const isExpectation = draft.kind === 'expectation';
-  const state = describeFinalState(timelineRun);
 
   return {
-    atMs: hasGoneOn ? timelineRun.timeline.now / 1_000 : undefined,
+    stateAtMs: hasGoneOn ? timelineRun.timeline.now / 1_000 : undefined,
     conditions: linkedFirst(
       conditions,
       relevantPlugins ?? new Set(context.checkedPlugins),
@@ -177,43 +172,39 @@ function nowSection(
           context.checkedPlugins,
         )
       : [],
-    awaits: [],
-    state: { lines: state.map(english), text: joinTexts(state, '\n') },
   };
 }
 
-function errorsSection(
-  { draft, evidence, explainer, outcome }: FailureContext,
+function errorFields(
+  { evidence, explainer }: FailureContext,
   { loggedErrors, log, childLog }: LogEvidence,
-): ErrorsSection {
+): ErrorFields {
   const operations = evidence.filter(isOperationError).toReversed().slice(0, MAX_OPERATION_ERRORS);
 
   return {
-    operations: operations.map((record) => explainer.linkTo(record)),
-    logged: loggedErrors,
+    said: operations.map((record) => explainer.linkTo(record)),
+    daemonErrors: loggedErrors,
     log,
     childLog,
-    detail: draft.detail ?? (draft.about && outcome.details.get(draft.about.lane)),
   };
 }
 
-function timelineSection(
+function timelineFields(
   context: FailureContext,
   { userEvents }: LogEvidence,
-  chainStart: TraceRecord | undefined,
-): TimelineSection {
+): Omit<TimelineFields, 'lastEvents'> {
   const { draft, timelineRun, hostRecords, relevantPlugins } = context;
-  const records = stepRecords(context);
+  const { steps, omittedStepCount } = stepRecords(context);
 
   return {
-    ...records,
     ownSettings: isDefect(draft) ? [] : ownSettings(timelineRun.scenario, timelineRun.registry),
-    leaderChanges: leaderChanges(context, records.steps),
-    ineffectiveActions: isFailedCheck(draft)
+    timeline: steps,
+    omittedStepCount: omittedStepCount || undefined,
+    leaderChanges: leaderChanges(context, steps),
+    actions: isFailedCheck(draft)
       ? ineffectiveActions(timelineRun.steps, hostRecords, relevantPlugins)
       : [],
-    userEvents,
-    recentEvents: recentEvents(context, chainStart),
+    ownEvents: userEvents,
   };
 }
 
@@ -243,17 +234,25 @@ function isDuringWait({ time }: TraceRecord, { comparable, looks }: FailureDraft
  * has no cluster in which to look them up.
  */
 function withAddresses(
-  sections: FailureSections,
+  failure: Failure,
   { scenario: { cluster }, faultState }: TimelineRun,
-): FailureSections {
-  const mentioned = new Set(JSON.stringify(sections).match(ADDRESS_IN_TEXT));
+): Failure {
+  const mentioned = new Set(JSON.stringify(failure).match(ADDRESS_IN_TEXT));
   // The old address of a host that has moved may be another's by now.
   const hosts = cluster.hosts.filter(
     ({ name, address }) =>
       mentioned.has(address) && faultState.addresses.current(cluster, name) === address,
   );
 
-  return { ...sections, addresses: hosts.map(({ name: host, address }) => ({ host, address })) };
+  return { ...failure, addresses: hosts.map(({ name: host, address }) => ({ host, address })) };
+}
+
+/** Most lists do not apply to a given failure, and a sweep stores thousands of failures. */
+function withoutEmptyLists(failure: Failure): Failure {
+  const { state, causes, lastEvents } = failure;
+  const isEmpty = (value: unknown) => Array.isArray(value) && value.length === 0;
+  const filled = Object.entries(failure).filter(([, value]) => !isEmpty(value));
+  return { ...(Object.fromEntries(filled) as Failure), state, causes, lastEvents };
 }
 
 /** Whether this event ends an operation with an error message. */

@@ -5,15 +5,15 @@ import { hasToken } from '../../core/base/util/tokens.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { namesInAdvice } from '../../core/plugin/values/problem.ts';
-import type { ClusterWarning } from '../../core/result/failure.ts';
+import type { ClusterWarning, ErrorFields, Failure } from '../../core/result/failure.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { FailureContext } from './context.ts';
 import { failedPrograms, pluginsBehind, pluginsOf } from './failed-programs.ts';
 import { isFailedCheck } from './failure-kinds.ts';
-import { brokenDaemons, endsAtCause, type FailureSections } from './sections.ts';
+import { brokenDaemons, endsAtCause } from './failure-queries.ts';
 import { unusualEntries } from './symptoms.ts';
 
-type DiagnosedSections = Pick<FailureSections, 'waited' | 'now' | 'errors' | 'cause'>;
+type Findings = ErrorFields & Pick<Failure, 'outages' | 'daemons' | 'causes'>;
 
 interface Suspect {
   readonly host: string;
@@ -42,14 +42,14 @@ const LINKS = ['stops-service', 'quoted', 'symptom'] as const;
 const DISTINCTIVE = /\w[._:/]\w/;
 
 export async function linkedWarning(
-  sections: DiagnosedSections,
+  findings: Findings,
   context: FailureContext,
 ): Promise<ClusterWarning | undefined> {
   const { scenario, registry } = context.timelineRun;
   const { clusterWarnings = [] } = scenario;
   if (clusterWarnings.length === 0 || !isFailedCheck(context.draft)) return undefined;
 
-  const failed = await readFailedPrograms(sections, context);
+  const failed = await readFailedPrograms(findings, context);
   const linked = clusterWarnings
     .map((warning) => ({ warning, rank: rankOf(warning, failed, registry) }))
     .filter(({ rank }) => rank > 0);
@@ -58,21 +58,21 @@ export async function linkedWarning(
 }
 
 async function readFailedPrograms(
-  sections: DiagnosedSections,
+  findings: Findings,
   context: FailureContext,
 ): Promise<FailedPrograms> {
   const { draft, timelineRun, hostRecords, command } = context;
   const { scenario, registry, faultState } = timelineRun;
 
-  const suspects = suspectsOf(sections).filter(({ role }) => registry.roles.has(role));
+  const suspects = suspectsOf(findings).filter(({ role }) => registry.roles.has(role));
   const programs = [...failedPrograms(draft, scenario), ...suspects.map(({ role }) => role)];
   const logEntries = await readUnusualEntries(suspects, context);
 
   return {
-    errors: [...logEntries, ...quotedErrors(sections, context)].join('\n'),
+    errors: [...logEntries, ...quotedErrors(findings, context)].join('\n'),
     ownPlugins: pluginsOf(programs, registry),
     plugins: command ? allPlugins(registry) : pluginsBehind(programs, registry, hostRecords.usage),
-    areUnexplained: faultState.injected.size === 0 && !isExplained(sections, timelineRun),
+    areUnexplained: faultState.injected.size === 0 && !isExplained(findings, timelineRun),
   };
 }
 
@@ -95,18 +95,18 @@ async function readUnusualEntries(
  * Whether the failure has an explanation without any cluster warning. A daemon's error counts only after the setup,
  * because during startup it may be a symptom of the very mistake that a warning describes.
  */
-function isExplained({ cause, now }: DiagnosedSections, { steps }: TimelineRun): boolean {
-  if (endsAtCause(cause)) return true;
+function isExplained(findings: Findings, { steps }: TimelineRun): boolean {
+  if (endsAtCause(findings)) return true;
 
   const hasStarted = steps.every(({ setup, passed }) => !setup || passed);
-  return hasStarted && brokenDaemons(now).some(({ error }) => error);
+  return hasStarted && brokenDaemons(findings).some(({ error }) => error);
 }
 
 /** The daemons in the chain of causes, those with an error, and those that have killed another. */
-function suspectsOf({ cause, now }: DiagnosedSections): Suspect[] {
-  const broken = brokenDaemons(now);
+function suspectsOf(findings: Findings): Suspect[] {
+  const broken = brokenDaemons(findings);
   const suspects = [
-    ...cause.chain.map(({ host, process: role }) => ({ host, role })),
+    ...findings.causes.map(({ host, process: role }) => ({ host, role })),
     ...broken.filter(({ error }) => error),
     ...broken.flatMap(({ ending }) => ending?.sender?.daemon ?? []),
   ];
@@ -114,16 +114,16 @@ function suspectsOf({ cause, now }: DiagnosedSections): Suspect[] {
 }
 
 function quotedErrors(
-  { errors, waited }: DiagnosedSections,
+  { said = [], daemonErrors = [], log, childLog, outages = [] }: Findings,
   { timelineRun, command }: FailureContext,
 ): string[] {
   // The error of a workload that has exited appears only in the quoted log.
-  const workloadLog = timelineRun.workloads.failedProcesses.length > 0 ? errors.log : undefined;
+  const workloadLog = timelineRun.workloads.failedProcesses.length > 0 ? log : undefined;
   const otherErrors = compact([
     command?.error?.text,
-    ...[...errors.operations, ...errors.logged].map(({ sentence }) => sentence),
-    ...waited.outages.flatMap(({ said, saidFurther = [] }) => [said, ...saidFurther]),
-    ...(errors.childLog?.lines ?? []),
+    ...[...said, ...daemonErrors].map(({ sentence }) => sentence),
+    ...outages.flatMap((outage) => [outage.said, ...(outage.saidFurther ?? [])]),
+    ...(childLog?.lines ?? []),
   ]);
 
   return [...(workloadLog?.lines ?? []), ...otherErrors];

@@ -16,7 +16,6 @@ import type { FailureContext } from './context.ts';
 import { isFault, lastsUntilHealed } from './disturbances.ts';
 import { endingOf } from './endings.ts';
 import { type Explainer, filesLostInPowerLoss } from './explainer.ts';
-import type { TimelineSection } from './sections.ts';
 import { inputOf } from './step-input.ts';
 import { markRounds, recordsToStore, type StepRun } from './step-rounds.ts';
 import { settingsOf } from './step-settings.ts';
@@ -40,9 +39,10 @@ const PERIOD_KINDS: readonly string[] = [
 ];
 
 /** The steps that changed something or had an effect, oldest first. Setup steps are never listed. */
-export function stepRecords(
-  context: FailureContext,
-): Pick<TimelineSection, 'steps' | 'omittedStepCount'> {
+export function stepRecords(context: FailureContext): {
+  steps: readonly StepRecord[];
+  omittedStepCount: number;
+} {
   const { explainer, hostRecords: sources, timelineRun, draft } = context;
   const { traceIndex, end } = sources;
   const trace = traceIndex.sources.trace.filter(({ time }) => time <= end);

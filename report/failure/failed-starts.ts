@@ -1,8 +1,7 @@
 /** Detects scenarios whose cluster failed to start for the same reason, so that the failure is printed only once. */
 
+import type { Failure } from '../../core/result/failure.ts';
 import { errorInOutput } from '../diagnosis/error-text.ts';
-import { sectionsOf } from '../diagnosis/failure-fields.ts';
-import type { FailureSections } from '../diagnosis/sections.ts';
 import type { ScenarioReport } from '../reporter.ts';
 
 export class FailedStarts {
@@ -13,16 +12,12 @@ export class FailedStarts {
     const { failure, steps, file, name } = scenario;
     if (!failure || !steps.some(({ setup, passed }) => setup && !passed)) return undefined;
 
-    const earliest = this.firstByReason.getOrInsertComputed(
-      reasonKey(sectionsOf(failure)),
-      () => scenario,
-    );
+    const earliest = this.firstByReason.getOrInsertComputed(reasonKey(failure), () => scenario);
     return earliest.file === file && earliest.name === name ? undefined : earliest;
   }
 }
 
-function reasonKey({ check, now, cause }: FailureSections): string {
-  const { message, actual = '' } = check;
+function reasonKey({ message, actual = '', daemons, causes }: Failure): string {
   const error = errorInOutput(actual, 0)?.message ?? actual;
-  return JSON.stringify([message, error, now.daemons?.broken, cause.chain.at(-1)?.place]);
+  return JSON.stringify([message, error, daemons?.broken, causes.at(-1)?.place]);
 }

@@ -3,7 +3,6 @@
 import type { Failure } from '../../core/result/failure.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
-import { sectionsOf } from '../diagnosis/failure-fields.ts';
 
 /**
  * If the step passed in the longer run, returns the timeouts that expired before it did. Otherwise returns the timeouts
@@ -17,7 +16,7 @@ export function runningTimeouts(
   if (step?.passed) return step.timeOuts ?? [];
   if (!longer.failure) return [];
 
-  const { chain, timeoutKeys } = sectionsOf(longer.failure).cause;
-  const isTimeout = ({ key }: CauseLink) => timeoutKeys.some((name) => key?.includes(name));
-  return chain.filter((link) => isTimeout(link) && link.timeMs > failure.atMs).reverse();
+  const { causes, timeouts = [] } = longer.failure;
+  const isTimeout = ({ key }: CauseLink) => timeouts.some((name) => key?.includes(name));
+  return causes.filter((link) => isTimeout(link) && link.timeMs > failure.atMs).reverse();
 }

@@ -1,7 +1,7 @@
 /** Formats an outage: who waited how long, and where the time went. */
 
+import type { Failure } from '../../core/result/failure.ts';
 import type { OutageResult, TimeSpent } from '../../core/result/outage.ts';
-import type { FailureSections } from '../diagnosis/sections.ts';
 import { formatTimestamp, humanDuration } from '../text/units.ts';
 import { padStart } from '../text/width.ts';
 
@@ -13,11 +13,8 @@ const TIME_WIDTH = 13;
  * Returns the outages that are at least a tenth as long as the longest, which is listed first. Returns none if the
  * failure is a non-linearizable history.
  */
-export function longOutages({
-  check,
-  waited: { outages },
-}: FailureSections): readonly OutageResult[] {
-  if (check.history) return [];
+export function longOutages({ history, outages = [] }: Failure): readonly OutageResult[] {
+  if (history) return [];
   const length = ({ fromMs, toMs }: OutageResult) => toMs - fromMs;
   return outages.filter((outage) => length(outage) * 10 >= length(outages[0]!));
 }

@@ -4,7 +4,6 @@ import { groupBy } from '../../core/base/util/lists.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { verdictOf } from '../../core/result/verdict.ts';
-import { sectionsOf } from '../diagnosis/failure-fields.ts';
 import { eventKey } from '../failure/model/wording.ts';
 import { formatRunFacts, placedText, runNotes, testCaseName, toTestCases } from '../outcome.ts';
 import type {
@@ -112,11 +111,11 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
     return scenario.interrupted ? { severity: 'fail', message: 'interrupted' } : undefined;
 
   const { message, kind, at, step, expected, actual, attempts, state, hint } = failure;
-  const { cause, errors } = sectionsOf(failure);
-  const why = cause.chain.map(formatCause);
-  const chainStart = cause.chain[0] && eventKey(cause.chain[0]);
-  const said = errors.operations.filter((link) => eventKey(link) !== chainStart).map(formatCause);
-  const also = cause.otherFaults.map(formatCause);
+  const { causes, said: errors = [], faults = [] } = failure;
+  const why = causes.map(formatCause);
+  const chainStart = causes[0] && eventKey(causes[0]);
+  const said = errors.filter((link) => eventKey(link) !== chainStart).map(formatCause);
+  const also = faults.map(formatCause);
 
   return {
     message,

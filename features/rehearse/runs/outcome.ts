@@ -4,7 +4,6 @@ import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CommandResult, StepResult } from '../../../core/result/step.ts';
 import { isHistoryUndecided } from '../../../core/result/verdict.ts';
-import { sectionsOf } from '../../../report/diagnosis/failure-fields.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { outputLines } from '../../trials/facts.ts';
 import { fatalAbort, type Harm } from '../../trials/harm.ts';
@@ -260,7 +259,7 @@ function crashProblem(failure: Failure, trial: RehearsalTrial): RehearsalProblem
   const abort = fatalAbort(trial.result);
   if (!abort) return undefined;
 
-  const causes = sectionsOf(failure).cause.chain.filter(({ process }) => process === abort.role);
+  const causes = failure.causes.filter(({ process }) => process === abort.role);
   return {
     step: createStepLookup(trial)(abort.atMs),
     kind: 'crash',

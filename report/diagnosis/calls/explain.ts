@@ -7,6 +7,7 @@
 
 import { isDaemonRole } from '../../../core/plugin/loading/registry.ts';
 import type { CallLog, LoggedCall } from '../../../core/result/call-log.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
@@ -20,7 +21,7 @@ import { isOfWorkload } from '../diagnose.ts';
 import { isFault } from '../disturbances.ts';
 import type { Explainer } from '../explainer.ts';
 import { isAboutScenario, isFailedCheck } from '../failure-kinds.ts';
-import { brokenDaemons, type FailureSections, quotedError } from '../sections.ts';
+import { brokenDaemons, quotedError } from '../failure-queries.ts';
 import { findAwaits } from './awaits.ts';
 import { type RankSources, rankCalls } from './rank.ts';
 import { MIN_LONG_WAIT_MS } from './streaks.ts';
@@ -46,10 +47,10 @@ const MAX_AWAIT_AGE_US = 10_000;
 
 /** @param chain the events in the chain of causes */
 export async function withCalls(
-  sections: FailureSections,
+  failure: Failure,
   context: FailureContext,
   chain: readonly TraceRecord[],
-): Promise<FailureSections> {
+): Promise<Failure> {
   const { draft, timelineRun, explainer, hostRecords, coordinator } = context;
   const events = failingEvents(context);
   // The end is exclusive, so add 1 µs to include what happened at the very moment of the failure.
@@ -63,7 +64,7 @@ export async function withCalls(
     },
   );
 
-  const located = withEventLines(sections, log, explainer);
+  const located = withEventLines(failure, log, explainer);
   if (!isFailedCheck(draft) || isAboutScenario(draft)) return located;
 
   return withFailingCalls(located, context, { calls: log.calls, events, chain, endUs });
@@ -81,10 +82,10 @@ function failingEvents({
 }
 
 async function withFailingCalls(
-  sections: FailureSections,
+  failure: Failure,
   context: FailureContext,
   evidence: CallEvidence,
-): Promise<FailureSections> {
+): Promise<Failure> {
   const { draft, timelineRun, hostRecords, coordinator } = context;
   const { calls, endUs } = evidence;
 
@@ -92,7 +93,7 @@ async function withFailingCalls(
     draft.znode === undefined
       ? undefined
       : lastChangeOf(draft.znode, calls, hostRecords.traceIndex, endUs);
-  const sources = subjectSources(sections, context, evidence);
+  const sources = subjectSources(failure, context, evidence);
   const subjects = findSubjects({ ...sources, owner: znodeChange?.owner }, calls);
 
   // The hosts know only where roles wait now, so the run must not have gone on after the failure.
@@ -100,35 +101,35 @@ async function withFailingCalls(
   const awaits = isCurrent ? await findAwaits(subjects, coordinator.inspectHost, hostRecords) : [];
   const longAwaits = awaits.filter(({ sinceMs }) => sinceMs <= endUs / 1_000 - MIN_LONG_WAIT_MS);
   const failingCalls = rankCalls(calls, {
-    ...factsOfRun(sections, context, endUs),
+    ...factsOfRun(failure, context, endUs),
     subjects,
     waiting: longAwaits,
   });
 
   return {
-    ...sections,
-    check: { ...sections.check, znodeChange: znodeChange?.link },
+    ...failure,
+    lastChange: znodeChange?.link,
     // A short `await` may be just a pause in a retry loop, so show it only if there is no call to show.
-    now: { ...sections.now, awaits: failingCalls.length > 0 ? longAwaits : awaits },
+    awaits: failingCalls.length > 0 ? longAwaits : awaits,
     calls: failingCalls,
   };
 }
 
 function subjectSources(
-  { cause, now }: FailureSections,
+  failure: Failure,
   { draft, timelineRun, explainer, hostRecords, command }: FailureContext,
   { events, chain }: CallEvidence,
 ): Omit<SubjectSources, 'owner'> {
   const stepStartMs = timelineRun.steps.findLast(({ path }) => path === draft.step)?.startMs ?? 0;
   const hasWrongOutput = draft.comparable === true && command !== undefined && !command.error;
-  const errorsInChain = cause.chain.filter((link) => quotedError(link) !== undefined);
+  const errorsInChain = failure.causes.filter((link) => quotedError(link) !== undefined);
 
   return {
     traceIndex: explainer.traceIndex,
     evidence: events,
     chain,
     erring: errorsInChain.map(({ host, process }) => ({ host, role: process })),
-    broken: brokenDaemons(now),
+    broken: brokenDaemons(failure),
     command: command && { programs: command.programs, sinceMs: stepStartMs },
     unnoticed: unnoticedExits(timelineRun, explainer),
     isTimeout: !VIOLATION_KINDS.includes(draft.kind) && !draft.history && !hasWrongOutput,
@@ -169,7 +170,7 @@ function lastRelevantUs(
 }
 
 function factsOfRun(
-  { now }: FailureSections,
+  failure: Failure,
   { timelineRun, explainer, draft }: FailureContext,
   endUs: number,
 ): Omit<RankSources, 'subjects' | 'waiting'> {
@@ -189,7 +190,7 @@ function factsOfRun(
     }));
 
   return {
-    down: brokenDaemons(now).filter(isDown),
+    down: brokenDaemons(failure).filter(isDown),
     hits,
     hasFaults: firstFault !== undefined,
     startedMs: timelineRun.startedAt / 1_000,
@@ -200,28 +201,18 @@ function factsOfRun(
 }
 
 /** Adds to each event the line of the user's code that emitted it. */
-function withEventLines(
-  sections: FailureSections,
-  log: CallLog,
-  explainer: Explainer,
-): FailureSections {
-  const { check, timeline, cause } = sections;
+function withEventLines(failure: Failure, log: CallLog, explainer: Explainer): Failure {
   const locate = <Link extends CauseLink>(link: Link) => withEventLine(link, log, explainer);
 
   return {
-    ...sections,
-    check: {
-      ...check,
-      evidence: check.evidence.map(locate),
-      events: check.events.map(locate),
-    },
-    timeline: {
-      ...timeline,
-      steps: timeline.steps.map((step) => ({ ...step, effects: step.effects.map(locate) })),
-      userEvents: timeline.userEvents.map(locate),
-      recentEvents: timeline.recentEvents.map(locate),
-    },
-    cause: { ...cause, chain: cause.chain.map(locate) },
+    ...failure,
+    evidence: failure.evidence?.map(locate),
+    checkEvents: failure.checkEvents?.map(locate),
+    lossEvents: failure.lossEvents?.map(locate),
+    timeline: failure.timeline?.map((step) => ({ ...step, effects: step.effects.map(locate) })),
+    ownEvents: failure.ownEvents?.map(locate),
+    lastEvents: failure.lastEvents.map(locate),
+    causes: failure.causes.map(locate),
   };
 }
 

@@ -1,26 +1,21 @@
 /** Builds a failure report's advice: a related warning, a fix, and the result of a replay with more time. */
 
-import { msg, type Text } from '../../../core/base/errors/message.ts';
+import { messageAt, msg, type Text } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import type { ClusterWarning } from '../../../core/result/failure.ts';
-import {
-  brokenDaemons,
-  type CheckSection,
-  type FailureSections,
-  hasExplanation,
-  type NextSection,
-} from '../../diagnosis/sections.ts';
+import type { ClusterWarning, Failure } from '../../../core/result/failure.ts';
+import { brokenDaemons, hasExplanation } from '../../diagnosis/failure-queries.ts';
 import { asDetail, type ReportFact } from './fact.ts';
 import { duration, eventFact, longestTimeout } from './wording.ts';
 
-type LongerRun = NonNullable<NextSection['longerRun']>;
+type LongerRun = NonNullable<Failure['later']>;
 
 /** Shorter timeouts are not reported, since they are the ticks and retries of normal operation. */
 const MIN_TIMEOUT_MS = 1_000;
 
-export function adviceFacts(sections: FailureSections): ReportFact[] {
-  const { warning, fix, longerRun } = sections.next;
-  const deadline = longerRun && deadlineFact(longerRun, sections);
+export function adviceFacts(failure: Failure): ReportFact[] {
+  const { warning, later: longerRun } = failure;
+  const fix = messageAt(failure, 'hint');
+  const deadline = longerRun && deadlineFact(longerRun, failure);
 
   return compact<ReportFact>([
     warning && warningFact(warning),
@@ -31,26 +26,25 @@ export function adviceFacts(sections: FailureSections): ReportFact[] {
 }
 
 /** Says how more time would change the result. That it would not is news only if something could still have recovered. */
-function deadlineFact(longerRun: LongerRun, sections: FailureSections): ReportFact | undefined {
-  const { check, now, failedCommands } = sections;
+function deadlineFact(longerRun: LongerRun, failure: Failure): ReportFact | undefined {
+  const { atMs, looks, daemons, pendingTimeouts = [], failedCommands = [] } = failure;
   // A command that should have failed may well do so when it is repeated, as a `create` does.
   if (longerRun.expectsError && !longerRun.hadLimit) return undefined;
   if (longerRun.heldAfterMs !== undefined || longerRun.wasStopped)
-    return longerRunFact(longerRun, check);
+    return longerRunFact(longerRun, failure);
 
   // In a cluster that has changed and is healthy again, the awaited state might seem to be next.
   const mayChange =
-    now.pendingTimeouts.length + brokenDaemons(now).length > 0 ||
-    Boolean(now.daemons?.recovery?.length && !now.daemons.outlastingTimeouts);
-  const hasOtherCause =
-    hasExplanation(sections) || failedCommands.length > 0 || now.daemons?.unstarted;
+    pendingTimeouts.length + brokenDaemons(failure).length > 0 ||
+    Boolean(daemons?.recovery?.length && !daemons.outlastingTimeouts);
+  const hasOtherCause = hasExplanation(failure) || failedCommands.length > 0 || daemons?.unstarted;
   if (!longerRun.hadLimit || !mayChange || hasOtherCause) return undefined;
 
-  const extraMs = longerRun.limitMs - (check.atMs - (check.looks?.firstMs ?? check.atMs));
-  const distant = now.pendingTimeouts.find(
+  const extraMs = longerRun.limitMs - (atMs - (looks?.firstMs ?? atMs));
+  const distant = pendingTimeouts.find(
     ({ remainingMs, isOfOtherSystem }) => remainingMs >= extraMs && !isOfOtherSystem,
   );
-  if (!distant) return longerRunFact(longerRun, check);
+  if (!distant) return longerRunFact(longerRun, failure);
 
   const rest = duration(Math.ceil(distant.remainingMs / 1_000) * 1_000);
   return {
@@ -67,11 +61,11 @@ function warningFact({ message, hint, at }: ClusterWarning): ReportFact {
   };
 }
 
-function longerRunFact(longerRun: LongerRun, check: CheckSection): ReportFact {
+function longerRunFact(longerRun: LongerRun, failure: Failure): ReportFact {
   const { timeOuts = [] } = longerRun;
   return {
     kind: 'later',
-    text: describeLongerRun(longerRun, check),
+    text: describeLongerRun(longerRun, failure),
     effects: timeOuts.map((link) => asDetail(eventFact(link))),
   };
 }
@@ -85,7 +79,7 @@ function awaitedTimeoutFact({ timeOuts = [] }: LongerRun): ReportFact | undefine
   return { kind: 'later', text };
 }
 
-function describeLongerRun(longerRun: LongerRun, { hadHeld }: CheckSection): Text {
+function describeLongerRun(longerRun: LongerRun, { hadHeld }: Failure): Text {
   const { heldAfterMs, limitMs, hadLimit, wasStopped, timesTyped } = longerRun;
   if (wasStopped)
     return msg`[report-later-stopped] it still had not passed after ${duration(limitMs)}, when the second run was stopped`;

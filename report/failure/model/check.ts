@@ -8,12 +8,12 @@ import {
   type Text,
 } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import type { OtherFailure } from '../../../core/result/failure.ts';
+import type { Failure, OtherFailure } from '../../../core/result/failure.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { entryTitle } from '../../../core/scenario/step-title.ts';
 import { errorInOutput } from '../../diagnosis/error-text.ts';
 import { isDefect } from '../../diagnosis/failure-kinds.ts';
-import type { CheckSection, FailureSections } from '../../diagnosis/sections.ts';
+import { eventsOfCheck } from '../../diagnosis/failure-queries.ts';
 import { isOfPluginInvariant } from '../../outcome.ts';
 import { lineDiff } from '../../text/line-diff.ts';
 import { formatTimestamp } from '../../text/units.ts';
@@ -29,15 +29,14 @@ const LAST_OPERATIONS = 4;
 const LAST_LINES = 4;
 
 export function checkFacts(
-  sections: FailureSections,
+  failure: Failure,
   steps: readonly StepResult[],
 ): Pick<FailureReport, 'expected' | 'saw'> {
-  const { check } = sections;
-  const { expected, actual, comparable, otherFailures } = check;
+  const { expected, actual, comparable, otherFailures = [] } = failure;
   const furtherFacts = compact([
-    ...check.events.map((link) => eventFact(link)),
-    attemptsFact(check),
-    historyFact(check),
+    ...eventsOfCheck(failure).map((link) => eventFact(link)),
+    attemptsFact(failure),
+    historyFact(failure),
     ...otherFailures.flatMap((other) => [
       otherFact(other),
       ...(other.checkEvents ?? []).map((link) => eventFact(link)),
@@ -48,13 +47,13 @@ export function checkFacts(
     return { expected: [], saw: [diffFact(expected, actual), ...furtherFacts] };
 
   return {
-    expected: compact([expectedFact(check)]),
-    saw: compact([actualFact(sections, steps), ...furtherFacts]),
+    expected: compact([expectedFact(failure)]),
+    saw: compact([actualFact(failure, steps), ...furtherFacts]),
   };
 }
 
 /** The field that reports show as the actual result. */
-export function seenField({ matched, nearest }: Pick<CheckSection, 'matched' | 'nearest'>) {
+export function seenField({ matched, nearest }: Pick<Failure, 'matched' | 'nearest'>) {
   if (matched !== undefined) return 'matched';
   return nearest === undefined ? 'actual' : 'nearest';
 }
@@ -63,8 +62,8 @@ function orNothing(text: Text | undefined): Text | undefined {
   return text === '' ? msg`[report-nothing] (nothing)` : text;
 }
 
-function expectedFact(check: CheckSection): ReportFact | undefined {
-  const text = orNothing(messageAt(check, 'expected'));
+function expectedFact(failure: Failure): ReportFact | undefined {
+  const text = orNothing(messageAt(failure, 'expected'));
   if (!text) return undefined;
 
   // An expected exit status of 0 is obvious, and the message has the actual status.
@@ -72,20 +71,16 @@ function expectedFact(check: CheckSection): ReportFact | undefined {
   return { kind: 'expected', isDetail: isObvious, text };
 }
 
-function actualFact(
-  sections: FailureSections,
-  steps: readonly StepResult[],
-): ReportFact | undefined {
-  const { check } = sections;
-  const text = orNothing(messageAt(check, seenField(check)));
-  const isOnlyHostName = isDefect(check) && check.expected === undefined;
+function actualFact(failure: Failure, steps: readonly StepResult[]): ReportFact | undefined {
+  const text = orNothing(messageAt(failure, seenField(failure)));
+  const isOnlyHostName = isDefect(failure) && failure.expected === undefined;
   if (text === undefined || isOnlyHostName) return undefined;
 
-  const command = steps.findLast(({ path }) => path === check.step)?.commands.at(-1);
+  const command = steps.findLast(({ path }) => path === failure.step)?.commands.at(-1);
   const isRunning = command !== undefined && command.exit === undefined;
   const gist = gistOfOutput(english(text), isRunning);
   // The message of an invariant already has what it saw.
-  return { kind: 'actual', isDetail: isOfPluginInvariant(check), text, gist };
+  return { kind: 'actual', isDetail: isOfPluginInvariant(failure), text, gist };
 }
 
 /**
@@ -109,14 +104,14 @@ function diffFact(expected: string, actual: string): ReportFact {
   return { kind: 'diff', text: format(diff), gist };
 }
 
-function historyFact({ history }: CheckSection): ReportFact | undefined {
+function historyFact({ history }: Failure): ReportFact | undefined {
   if (!history) return undefined;
   const [heading, ...rows] = formatHistory(history);
   const gist = [heading, ...rows.slice(-LAST_OPERATIONS)].join('\n');
   return { kind: 'history', text: [heading, ...rows].join('\n'), gist };
 }
 
-function attemptsFact({ attempts, atMs, looks }: CheckSection): ReportFact | undefined {
+function attemptsFact({ attempts, atMs, looks }: Failure): ReportFact | undefined {
   const commonFields = { kind: 'attempts', isDetail: true } as const;
   if ((looks?.times ?? attempts) < 2) return undefined;
   if (!looks)

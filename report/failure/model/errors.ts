@@ -5,16 +5,10 @@ import { CALLER_FRAME } from '../../../core/base/errors/quorate-error.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { CallParty, FailingCall } from '../../../core/result/call-log.ts';
-import type { CauseLink, StepRecord } from '../../../core/result/failure-facts.ts';
+import type { Failure } from '../../../core/result/failure.ts';
+import type { CauseLink, HostCondition, StepRecord } from '../../../core/result/failure-facts.ts';
 import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
-import {
-  brokenDaemons,
-  type CauseSection,
-  type ErrorsSection,
-  type FailureSections,
-  type NowSection,
-  quotedError,
-} from '../../diagnosis/sections.ts';
+import { brokenDaemons, quotedError } from '../../diagnosis/failure-queries.ts';
 import { sanitizeLine } from '../../text/clean.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatOutcome, formatParty, formatRequest } from '../calls.ts';
@@ -35,19 +29,15 @@ const EXISTENCE_ERRORS = ['NoNode', 'NodeExists'];
  * One error often appears in a command's output, a call and several logs. Only its first mention is on the screen,
  * in this order: the check's output, failed commands, the broken daemons, calls, the causal chain, operations, and the daemons' logs.
  */
-export function errorFacts(sections: FailureSections): Pick<FailureReport, 'calls' | 'errors'> {
-  const { check, now, errors } = sections;
-  const ofCommands = compact(sections.failedCommands.map(({ error }) => error));
-  const mentioned = new MentionedErrors([
-    check.actual ?? '',
-    ...ofCommands,
-    ...errorsOfBrokenDaemons(now),
-  ]);
+export function errorFacts(failure: Failure): Pick<FailureReport, 'calls' | 'errors'> {
+  const { actual = '', failedCommands = [] } = failure;
+  const ofCommands = compact(failedCommands.map(({ error }) => error));
+  const mentioned = new MentionedErrors([actual, ...ofCommands, ...errorsOfBrokenDaemons(failure)]);
 
-  const calls = callFacts(sections, mentioned);
-  const programErrors = programErrorFacts(sections, mentioned);
+  const calls = callFacts(failure, mentioned);
+  const programErrors = programErrorFacts(failure, mentioned);
 
-  return { calls, errors: compact([stackFact(errors), ...programErrors, logFact(errors)]) };
+  return { calls, errors: compact([stackFact(failure), ...programErrors, logFact(failure)]) };
 }
 
 /** The texts of the report so far that may quote an error. */
@@ -62,34 +52,36 @@ class MentionedErrors {
   }
 }
 
-function errorsOfBrokenDaemons(now: NowSection): string[] {
-  return compact(brokenDaemons(now).map(({ error }) => error));
+function errorsOfBrokenDaemons(failure: Failure): string[] {
+  return compact(brokenDaemons(failure).map(({ error }) => error));
 }
 
-function callFacts({ calls, now }: FailureSections, mentioned: MentionedErrors): ReportFact[] {
+function callFacts(
+  { calls = [], conditions = [] }: Failure,
+  mentioned: MentionedErrors,
+): ReportFact[] {
   return calls.map((call, position) => {
     const isRepeat = call.outcome === 'error' && call.error && !mentioned.add(call.error);
     // A call from user code is shown even if the error is a repeat, since it adds a source location.
     if (isRepeat && !call.place) return asDetail(callFact(call));
 
-    const isDetail = isExplained(call, now) || !isInformative(call, position);
+    const isDetail = isExplained(call, conditions) || !isInformative(call, position);
     return { ...callFact(call), isDetail };
   });
 }
 
-function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors): ReportFact[] {
-  const { errors, timeline } = sections;
-  const logged = errors.logged.filter((link) => !isShownElsewhere(link, sections));
+function programErrorFacts(failure: Failure, mentioned: MentionedErrors): ReportFact[] {
+  const { said = [], daemonErrors = [], timeline = [] } = failure;
+  const logged = daemonErrors.filter((link) => !isShownElsewhere(link, failure));
   // An unresponsive peer is no news after a fault or a stop.
-  const isSilenceExpected = timeline.steps.some(mayHaveSilenced);
+  const isSilenceExpected = timeline.some(mayHaveSilenced);
 
-  return [...errorsInChain(sections), ...errors.operations, ...logged].map((link) => {
+  return [...errorsInChain(failure), ...said, ...logged].map((link) => {
     const error = quotedError(link) ?? link.sentence;
     const isDetail =
       !mentioned.add(error) ||
       (isSilenceExpected && isOfSilentPeer(error)) ||
-      (logged.includes(link) &&
-        (isSymptom(link, sections) || isAboutRestartedPeer(link, sections)));
+      (logged.includes(link) && (isSymptom(link, failure) || isAboutRestartedPeer(link, failure)));
     return { ...eventFact(link), kind: 'error', isDetail };
   });
 }
@@ -98,68 +90,69 @@ function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors
  * Whether a logged error would only distract. That of a stuck daemon does if a warning explains why it is stuck. That of a
  * working daemon does if it has not recurred since a step that is over, such as a restart, while something else is wrong.
  */
-function isSymptom({ host, process, timeMs }: CauseLink, sections: FailureSections): boolean {
-  const { now, next, check, timeline, failedCommands } = sections;
+function isSymptom({ host, process, timeMs }: CauseLink, failure: Failure): boolean {
+  const { atMs, warning, conditions = [], timeline = [], failedCommands = [] } = failure;
   const isOfDaemon = (daemon: { host: string; role: string }) =>
     daemon.host === host && daemon.role === process;
-  const isStuck = now.conditions.some(isOfDaemon);
-  if (next.warning && isStuck) return true;
+  const isStuck = conditions.some(isOfDaemon);
+  if (warning && isStuck) return true;
 
-  const hasUnreadFile = timeline.steps.some(({ effects }) =>
+  const hasUnreadFile = timeline.some(({ effects }) =>
     effects.some(({ kind }) => kind === 'unread'),
   );
-  if (hasUnreadFile && timeMs < check.atMs - MAX_ERROR_AGE_MS) return true;
+  if (hasUnreadFile && timeMs < atMs - MAX_ERROR_AGE_MS) return true;
 
-  const step = timeline.steps.findLast((record) => record.timeMs <= timeMs);
+  const step = timeline.findLast((record) => record.timeMs <= timeMs);
   const isReaction =
     step && mayHaveSilenced(step) && !step.isInForce && timeMs - step.timeMs < MAX_REACTION_MS;
   const hasOtherNews =
-    now.conditions.length + failedCommands.length > 0 ||
-    timeline.steps.some(({ isInForce }) => isInForce);
-  return Boolean(isReaction) && hasOtherNews && !isStuck && !brokenDaemons(now).some(isOfDaemon);
+    conditions.length + failedCommands.length > 0 || timeline.some(({ isInForce }) => isInForce);
+  return (
+    Boolean(isReaction) && hasOtherNews && !isStuck && !brokenDaemons(failure).some(isOfDaemon)
+  );
 }
 
 /** Whether a working daemon has complained, once, about a host whose daemon was down before and is back. */
 function isAboutRestartedPeer(
   { host, process, sentence, timeMs, times = 1 }: CauseLink,
-  sections: FailureSections,
+  failure: Failure,
 ): boolean {
-  const isBroken = brokenDaemons(sections.now).some(
+  const isBroken = brokenDaemons(failure).some(
     (daemon) => daemon.host === host && daemon.role === process,
   );
   if (times > 1 || isBroken) return false;
 
-  const peers = restartedHosts(sections, timeMs);
-  return sections.addresses.some(
+  const peers = restartedHosts(failure, timeMs);
+  return (failure.addresses ?? []).some(
     (peer) => peers.includes(peer.host) && hasToken(sentence, peer.address),
   );
 }
 
 /** Omits the error that is shown as the cause, and that of a broken daemon unless the chain adds its source line. */
-function errorsInChain({ cause, now }: FailureSections): CauseLink[] {
-  const shownWithDaemons = errorsOfBrokenDaemons(now);
+function errorsInChain(failure: Failure): CauseLink[] {
+  const shownWithDaemons = errorsOfBrokenDaemons(failure);
 
-  return cause.chain.filter((link) => {
+  return failure.causes.filter((link) => {
     const error = quotedError(link);
-    if (error === undefined || link === thrownCause(cause)) return false;
+    if (error === undefined || link === thrownCause(failure)) return false;
     return link.place || !shownWithDaemons.includes(error);
   });
 }
 
 /** Whether a logged error is that of a broken daemon, or is in the chain. */
-function isShownElsewhere(
-  { host, process, sentence }: CauseLink,
-  { now, cause }: FailureSections,
-): boolean {
+function isShownElsewhere({ host, process, sentence }: CauseLink, failure: Failure): boolean {
   return (
-    brokenDaemons(now).some(
+    brokenDaemons(failure).some(
       (daemon) => daemon.host === host && daemon.role === process && daemon.error === sentence,
-    ) || cause.chain.some((link) => link.host === host && quotedError(link) === sentence)
+    ) || failure.causes.some((link) => link.host === host && quotedError(link) === sentence)
   );
 }
 
 /** Whether this is a failed connection attempt by a built-in daemon whose condition already says why it is stuck. */
-function isExplained({ from, place, sentMs }: FailingCall, { conditions }: NowSection): boolean {
+function isExplained(
+  { from, place, sentMs }: FailingCall,
+  conditions: readonly HostCondition[],
+): boolean {
   if (place || sentMs !== undefined) return false;
   return conditions
     .filter(blocksDaemon)
@@ -172,8 +165,8 @@ export function mayHaveSilenced({ isInForce, endMs, effects }: StepRecord): bool
 }
 
 /** The line of the user's code that threw, if the chain of causes ends there. */
-export function thrownCause({ chain }: CauseSection): CauseLink | undefined {
-  const root = chain.at(-1);
+export function thrownCause({ causes }: Failure): CauseLink | undefined {
+  const root = causes.at(-1);
   return root?.place && quotedError(root) !== undefined ? root : undefined;
 }
 
@@ -224,14 +217,14 @@ function describeResult(call: FailingCall): Text {
     : msg`[report-no-answer] no answer for ${length}`;
 }
 
-function logFact({ log }: ErrorsSection): ReportFact | undefined {
+function logFact({ log }: Failure): ReportFact | undefined {
   if (!log) return undefined;
   const heading = msg`[report-last-warnings] last warnings from ${roleOn(log.process, [log.host])}:`;
   return { kind: 'log', isDetail: true, text: concat`${heading}\n${log.lines.join('\n')}` };
 }
 
 /** Only a stack trace gets a short form; other text, such as a trace diff, stays whole. */
-function stackFact({ detail }: ErrorsSection): ReportFact | undefined {
+function stackFact({ detail }: Failure): ReportFact | undefined {
   if (!detail) return undefined;
   const lines = detail.split('\n').map((line) => line.trim());
   const topFrame = lines.findIndex((line) => line.startsWith('at '));

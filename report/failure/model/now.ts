@@ -10,18 +10,14 @@ import { compact, groupBy, unique, uniqueBy } from '../../../core/base/util/list
 import type { FailingCall, RoleAwait } from '../../../core/result/call-log.ts';
 import type {
   BrokenDaemon,
+  Failure,
   OutlastingTimeout,
   PendingTimeout,
 } from '../../../core/result/failure.ts';
 import type { HostCondition } from '../../../core/result/failure-facts.ts';
 import type { MemberResult } from '../../../core/result/result.ts';
 import { isDown } from '../../diagnosis/broken-daemons.ts';
-import {
-  brokenDaemons,
-  type FailureSections,
-  hasExplanation,
-  type NowSection,
-} from '../../diagnosis/sections.ts';
+import { brokenDaemons, hasExplanation } from '../../diagnosis/failure-queries.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatPlace } from '../calls.ts';
 import { markedPlace } from '../interrupted-steps.ts';
@@ -42,39 +38,34 @@ import {
 /** Beside this many things that are stuck, one that still works is no news. */
 const MANY_CONDITIONS = 3;
 
-export function nowFacts(
-  sections: FailureSections,
-  members: readonly MemberResult[],
-): ReportFact[] {
-  const { now, check, calls, failedCommands } = sections;
-  const { conditions } = now;
-  const broken = brokenDaemons(now);
+export function nowFacts(failure: Failure, members: readonly MemberResult[]): ReportFact[] {
+  const { conditions = [], addressMismatches = [], drift = [], awaits = [] } = failure;
+  const { daemons, stateAtMs, calls = [], failedCommands = [] } = failure;
+  const broken = brokenDaemons(failure);
   const daemonsToShow = broken.filter((daemon) => addsInformation(daemon, conditions, members));
 
   const problems = [
-    ...daemonFacts(daemonsToShow, markedPlace(check).at.file),
-    ...conditionFacts(conditions, broken.filter(isDown), restartedHosts(sections)),
+    ...daemonFacts(daemonsToShow, markedPlace(failure).at.file),
+    ...conditionFacts(conditions, broken.filter(isDown), restartedHosts(failure)),
   ];
   const factsAtEnd = compact([
-    ...now.addressMismatches.map(addressFact),
+    ...addressMismatches.map(addressFact),
     // A daemon that has failed may be why the others were never started.
     ...(broken.some(({ error }) => error)
-      ? [...problems, unstartedFact(now)]
-      : [unstartedFact(now), ...problems]),
-    ...driftFacts(now.drift),
-    ...pendingFacts(now).map((fact) => (hasExplanation(sections) ? asDetail(fact) : fact)),
+      ? [...problems, unstartedFact(failure)]
+      : [unstartedFact(failure), ...problems]),
+    ...driftFacts(drift),
+    ...pendingFacts(failure).map((fact) => (hasExplanation(failure) ? asDetail(fact) : fact)),
   ]);
 
   return compact([
-    ...factsAtEnd.map((fact) => ({ ...fact, atMs: now.atMs })),
-    failedCommands.length + now.awaits.length === 0 && recoveryFact(now),
-    survivorsFact(sections),
-    ...(failedCommands.length === 0 ? (now.daemons?.outlastingTimeouts ?? []) : []).map(
-      briefFaultFact,
-    ),
-    ...now.awaits.map((wait) => awaitFact(wait, calls[0])),
+    ...factsAtEnd.map((fact) => ({ ...fact, atMs: stateAtMs })),
+    failedCommands.length + awaits.length === 0 && recoveryFact(failure),
+    survivorsFact(failure),
+    ...(failedCommands.length === 0 ? (daemons?.outlastingTimeouts ?? []) : []).map(briefFaultFact),
+    ...awaits.map((wait) => awaitFact(wait, calls[0])),
     ...memberFacts(members),
-    stateFact(now),
+    stateFact(failure),
   ]);
 }
 
@@ -100,9 +91,10 @@ export function blocksDaemon({ subject, isDegraded }: HostCondition): boolean {
 }
 
 /** The hosts on which a step has ended a daemon before this time that works again now. */
-export function restartedHosts({ now, timeline }: FailureSections, beforeMs = Infinity): string[] {
-  const troubled = [...brokenDaemons(now), ...now.conditions.filter(blocksDaemon)];
-  return timeline.steps
+export function restartedHosts(failure: Failure, beforeMs = Infinity): string[] {
+  const { conditions = [], timeline = [] } = failure;
+  const troubled = [...brokenDaemons(failure), ...conditions.filter(blocksDaemon)];
+  return timeline
     .flatMap(({ effects = [] }) => effects)
     .filter(({ kind, timeMs }) => kind === 'killed' && timeMs < beforeMs)
     .filter(
@@ -181,7 +173,7 @@ function awaitFact(
 }
 
 /** Omits a timeout whose property a condition already names. Beside any condition with a limit, the others are details. */
-function pendingFacts({ pendingTimeouts, conditions }: NowSection): ReportFact[] {
+function pendingFacts({ pendingTimeouts = [], conditions = [] }: Failure): ReportFact[] {
   const namedKeys = conditions.map(({ key }) => key);
   const unnamed = pendingTimeouts.filter(({ key }) => !key || !namedKeys.includes(key));
   const facts = unnamed.map(pendingFact);
@@ -201,7 +193,7 @@ function pendingFact(
   };
 }
 
-function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
+function unstartedFact({ daemons }: Failure): ReportFact | undefined {
   if (!daemons?.unstarted) return undefined;
 
   const roles = groupBy(daemons.unstartedDaemons ?? [], ({ role }) => role).map((alike) =>
@@ -216,17 +208,14 @@ function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
 }
 
 /** A list of the daemons that are down suggests an outage, unless it says that the others have carried on. */
-function survivorsFact({ now, check, failedCommands }: FailureSections): ReportFact | undefined {
-  const { broken = [], healthy = 0, quorum } = now.daemons ?? {};
+function survivorsFact(failure: Failure): ReportFact | undefined {
+  const { conditions = [], pendingTimeouts = [], failedCommands = [], violations = [] } = failure;
+  const { broken = [], healthy = 0, quorum } = failure.daemons ?? {};
   const hasOtherNews =
-    now.conditions.length +
-      now.pendingTimeouts.length +
-      failedCommands.length +
-      check.violations.length >
-    0;
+    conditions.length + pendingTimeouts.length + failedCommands.length + violations.length > 0;
   const areOnlyDown =
     broken.length > 0 && broken.every((daemon) => isDown(daemon) && !daemon.error);
-  if (check.kind !== 'expectation' || hasOtherNews || !areOnlyDown || healthy === 0)
+  if (failure.kind !== 'expectation' || hasOtherNews || !areOnlyDown || healthy === 0)
     return undefined;
 
   const text = quorum
@@ -240,7 +229,7 @@ function briefFaultFact({ what, faultMs, key, limitMs }: OutlastingTimeout): Rep
   return { kind: 'timeout', text, note: limitNote(key, limitMs) };
 }
 
-function recoveryFact({ daemons }: NowSection): ReportFact | undefined {
+function recoveryFact({ daemons }: Failure): ReportFact | undefined {
   if (!daemons?.recovery) return undefined;
 
   if (daemons.recovery.length === 0)
@@ -257,7 +246,8 @@ function recoveryFact({ daemons }: NowSection): ReportFact | undefined {
   };
 }
 
-function stateFact({ state }: NowSection): ReportFact | undefined {
-  if (state.lines.length === 0) return undefined;
-  return { kind: 'state', isDetail: true, text: state.text };
+function stateFact({ state, messages }: Failure): ReportFact | undefined {
+  if (state.length === 0) return undefined;
+  const text = messageAt({ state: state.join('\n'), messages }, 'state');
+  return { kind: 'state', isDetail: true, text };
 }

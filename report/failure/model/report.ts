@@ -1,4 +1,4 @@
-/** Words the sections of a failure. It is pure, so the stored failures of earlier releases get one too. */
+/** Words a failure, section by section. It is pure, so the stored failures of earlier releases get one too. */
 
 import { english, mapText, msg, type Text } from '../../../core/base/errors/message.ts';
 import { ADDRESS_IN_TEXT } from '../../../core/base/util/host-names.ts';
@@ -6,7 +6,6 @@ import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { readNotes } from '../../../core/result/stored-notes.ts';
-import { sectionsOf } from '../../diagnosis/failure-fields.ts';
 import { adviceFacts } from './advice.ts';
 import { checkFacts } from './check.ts';
 import { commandFacts } from './commands.ts';
@@ -38,21 +37,20 @@ export function failureReport(
   run: FailedRun = { steps: [] },
   form: ReportForm = 'full',
 ): FailureReport {
-  const sections = sectionsOf(failure);
   const report: FailureReport = {
-    ...checkFacts(sections, run.steps),
-    commands: commandFacts(sections),
-    waited: waitFacts(sections),
+    ...checkFacts(failure, run.steps),
+    commands: commandFacts(failure),
+    waited: waitFacts(failure),
     now: [
-      ...nowFacts(sections, run.realProcesses?.members ?? []),
+      ...nowFacts(failure, run.realProcesses?.members ?? []),
       ...powerCutFacts((run.realProcesses ?? run.real)?.powerCuts ?? []),
     ],
-    ...errorFacts(sections),
-    ...timelineFacts(sections, run.steps, form),
-    next: [...(failure.kind === 'strict' ? [] : possibleCauseFacts(run)), ...adviceFacts(sections)],
+    ...errorFacts(failure),
+    ...timelineFacts(failure, run.steps, form),
+    next: [...(failure.kind === 'strict' ? [] : possibleCauseFacts(run)), ...adviceFacts(failure)],
   };
 
-  const hosts = new Map(sections.addresses.map(({ address, host }) => [address, host]));
+  const hosts = new Map(failure.addresses?.map(({ address, host }) => [address, host]));
   const quotesRealError = ({ kind }: ReportFact) => kind === 'error' && run.realProcesses;
   return mapFacts(report, (fact) =>
     withHostNames(quotesRealError(fact) ? { ...fact, isWhole: true } : fact, hosts),

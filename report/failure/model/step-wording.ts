@@ -9,8 +9,8 @@ import {
   term,
 } from '../../../core/base/errors/message.ts';
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { StepSetting } from '../../../core/result/failure-facts.ts';
-import type { FailureSections } from '../../diagnosis/sections.ts';
 import { formatTimestamp, pluralize } from '../../text/units.ts';
 import { hitRemark } from '../../transcript.ts';
 import type { ReportFact } from './fact.ts';
@@ -80,10 +80,7 @@ export function settingFacts({ step: { settings = [], timeMs }, result }: StepEn
 }
 
 /** One fact for each file. A long list is the cluster's configuration, and no departure from it. */
-export function ownSettingFacts({
-  timeline: { ownSettings },
-  next,
-}: FailureSections): ReportFact[] {
+export function ownSettingFacts({ ownSettings = [], warning }: Failure): ReportFact[] {
   return groupBy(ownSettings, ({ file, hosts }) => `${file} ${hosts}`).map((settings) => ({
     kind: 'step',
     text: joinTexts(
@@ -91,7 +88,7 @@ export function ownSettingFacts({
       ': ',
     ),
     place: settings[0]!.place,
-    isDetail: ownSettings.length > MAX_OWN_SETTINGS || next.warning !== undefined,
+    isDetail: ownSettings.length > MAX_OWN_SETTINGS || warning !== undefined,
   }));
 }
 

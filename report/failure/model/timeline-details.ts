@@ -1,9 +1,10 @@
 /** Says which events of a failure's timeline add a fact to its steps. Only the full report has the others. */
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink, StepEffect } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
-import { brokenDaemons, endsAtCause, type FailureSections } from '../../diagnosis/sections.ts';
+import { brokenDaemons, endsAtCause } from '../../diagnosis/failure-queries.ts';
 import { blocksDaemon } from './now.ts';
 import {
   type EffectGroup,
@@ -36,14 +37,13 @@ const OBVIOUS_EFFECTS: readonly StepEffect['kind'][] = ['killed', 'deleted'];
 export function isEffectShown(
   { effect, isQuotedEdit, znodeDeletion }: EffectGroup,
   entry: StepEntry,
-  sections: FailureSections,
+  failure: Failure,
 ): boolean {
   if (isQuotedEdit || znodeDeletion) return true;
   if (OBVIOUS_EFFECTS.includes(effect.kind)) return false;
   // The exit of a daemon is part of a fault's story, which `now` does not tell.
-  const isCause =
-    endsAtCause(sections.cause) && isSameStep(entry.step, sections.cause.chain.at(-1)!);
-  if (isShownWithDaemon(effect, sections) && !isCause) return false;
+  const isCause = endsAtCause(failure) && isSameStep(entry.step, failure.causes.at(-1)!);
+  if (isShownWithDaemon(effect, failure) && !isCause) return false;
   if (effect.kind === 'edited' && isEditInStep(effect, entry)) return false;
 
   return entry.step.effects?.find(({ kind }) => kind === effect.kind) === effect;
@@ -59,15 +59,15 @@ function isEditInStep({ messages }: StepEffect, { step, result }: StepEntry): bo
 
 export function isEventShown(
   { link, source, isQuotedEdit }: EventEntry,
-  sections: FailureSections,
+  failure: Failure,
 ): boolean {
   switch (source) {
     case 'chain':
-      return isQuotedEdit || summarizesChain(link, sections);
+      return isQuotedEdit || summarizesChain(link, failure);
     case 'ineffective-action':
-      return !endsAtCause(sections.cause);
+      return !endsAtCause(failure);
     case 'evidence':
-      return sections.check.kind === 'invariant';
+      return failure.kind === 'invariant';
     case 'znode-change':
     case 'latest-user-event':
       return true;
@@ -81,12 +81,12 @@ export function isEventShown(
  * A few events stand for a chain: its longest timeout, unless `waited` has the waits, the first important action of each
  * role after a fault, and the last such action. Retries are left out once the first attempt is shown.
  */
-function summarizesChain(link: CauseLink, sections: FailureSections): boolean {
-  const { cause, waited } = sections;
+function summarizesChain(link: CauseLink, failure: Failure): boolean {
+  const { causes, waits = [], outages = [] } = failure;
   // A chain that leads back to no step shows only normal operation. Its first event is what the check reports.
-  const tellsStory = cause.chain.some(isStep) && !explainsWorkingPeer(sections);
-  const actions = tellsStory ? cause.chain.slice(1).filter(isImportantAction) : [];
-  const firstActions = endsAtCause(cause)
+  const tellsStory = causes.some(isStep) && !explainsWorkingPeer(failure);
+  const actions = tellsStory ? causes.slice(1).filter(isImportantAction) : [];
+  const firstActions = endsAtCause(failure)
     ? uniqueBy(actions.toReversed(), ({ process }) => process)
     : [];
 
@@ -94,22 +94,20 @@ function summarizesChain(link: CauseLink, sections: FailureSections): boolean {
     (link.times ?? 1) >= MIN_RETRIES &&
     firstActions.some(({ process, timeMs }) => process === link.process && timeMs < link.timeMs);
   if (isRetry) return false;
-  if (link === longestTimeout(cause.chain))
-    return waited.commandWaits.length === 0 && !waited.outages[0]?.spent.length;
+  if (link === longestTimeout(causes)) return waits.length === 0 && !outages[0]?.spent.length;
 
-  return [actions[0], ...firstActions].includes(link) && !isShownWithDaemon(link, sections);
+  return [actions[0], ...firstActions].includes(link) && !isShownWithDaemon(link, failure);
 }
 
 /** Whether the chain explains the state of a daemon that works, while another of its role says why it does not. */
-function explainsWorkingPeer({ cause, check, now }: FailureSections): boolean {
-  const [outcome] = cause.chain;
-  if (check.kind !== 'expectation' || !outcome || eventOf(outcome)?.code !== EVENT_KIND.state)
+function explainsWorkingPeer(failure: Failure): boolean {
+  const { kind, causes, conditions = [] } = failure;
+  const [outcome] = causes;
+  if (kind !== 'expectation' || !outcome || eventOf(outcome)?.code !== EVENT_KIND.state)
     return false;
 
-  const blocked = now.conditions
-    .filter(blocksDaemon)
-    .filter(({ role }) => role === outcome.process);
-  const isBroken = [...blocked, ...brokenDaemons(now)].some(
+  const blocked = conditions.filter(blocksDaemon).filter(({ role }) => role === outcome.process);
+  const isBroken = [...blocked, ...brokenDaemons(failure)].some(
     ({ host, role }) => host === outcome.host && role === outcome.process,
   );
   return blocked.length > 0 && !isBroken;
@@ -121,8 +119,8 @@ function isImportantAction(link: CauseLink): boolean {
 }
 
 /** Whether the section `now` has this exit or this error. */
-function isShownWithDaemon(link: CauseLink, { now }: FailureSections): boolean {
-  const daemon = brokenDaemons(now).find(
+function isShownWithDaemon(link: CauseLink, failure: Failure): boolean {
+  const daemon = brokenDaemons(failure).find(
     ({ host, role }) => host === link.host && role === link.process,
   );
   if (!daemon) return false;

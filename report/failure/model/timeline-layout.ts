@@ -8,10 +8,11 @@
  */
 
 import { compact, groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink, StepEffect, StepRecord } from '../../../core/result/failure-facts.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
-import { type FailureSections, quotedError } from '../../diagnosis/sections.ts';
+import { eventsOfCheck, quotedError } from '../../diagnosis/failure-queries.ts';
 import { eventKey, eventOf } from './wording.ts';
 
 /** A step that is only known from a chain, or from the report of an earlier release, has no record. */
@@ -58,23 +59,21 @@ export interface EffectGroup {
 /** A znode deletion is attributed to a session's expiry only if the two are less than this far apart. */
 const MAX_COMMIT_MS = 1_000;
 
-export function layOutTimeline(
-  sections: FailureSections,
-  results: readonly StepResult[],
-): TimelineLayout {
-  const placer = new EventPlacer(sections, results);
-  const steps = listSteps(sections).map((step) => placer.placeUnder(step));
+export function layOutTimeline(failure: Failure, results: readonly StepResult[]): TimelineLayout {
+  const placer = new EventPlacer(failure, results);
+  const steps = listSteps(failure).map((step) => placer.placeUnder(step));
   return { steps, events: placer.placeRemaining() };
 }
 
 /** The steps with a record, and then those that only another section mentions. */
-function listSteps({ check, timeline, cause }: FailureSections): ListedStep[] {
+function listSteps(failure: Failure): ListedStep[] {
+  const { timeline = [], faults = [], suspects = [], evidence = [], causes } = failure;
   const steps = [
-    ...timeline.steps,
-    ...cause.otherFaults,
-    ...cause.suspectedEdits,
-    ...check.evidence.filter(isStep),
-    ...cause.chain.filter((link) => isStep(link) && !link.host),
+    ...timeline,
+    ...faults,
+    ...suspects,
+    ...evidence.filter(isStep),
+    ...causes.filter((link) => isStep(link) && !link.host),
   ];
   return uniqueBy(steps, stepKey);
 }
@@ -99,24 +98,24 @@ class EventPlacer {
   private readonly chainOldestFirst: readonly CauseLink[];
 
   constructor(
-    private readonly sections: FailureSections,
+    private readonly failure: Failure,
     private readonly results: readonly StepResult[],
   ) {
-    const { check, cause, errors, timeline } = sections;
+    const { said = [], causes, timeline = [] } = failure;
     const shownElsewhere = [
-      ...check.events,
-      ...errors.operations,
-      ...cause.chain.filter(isErrorOrFinalState),
+      ...eventsOfCheck(failure),
+      ...said,
+      ...causes.filter(isErrorOrFinalState),
     ];
-    const recordedEffects = timeline.steps.flatMap(({ effects }) => effects);
+    const recordedEffects = timeline.flatMap(({ effects }) => effects);
 
     this.placed = new Set([...shownElsewhere, ...recordedEffects].map(eventKey));
-    this.chainOldestFirst = cause.chain.toReversed();
+    this.chainOldestFirst = causes.toReversed();
   }
 
   placeUnder(step: ListedStep): StepEntry {
     const result = this.resultOf(step);
-    const actions = this.sections.timeline.ineffectiveActions.filter(
+    const actions = (this.failure.actions ?? []).filter(
       (action) => result && this.resultOf(action) === result,
     );
     this.placed.add(eventKey(step));
@@ -131,23 +130,24 @@ class EventPlacer {
   }
 
   placeRemaining(): EventEntry[] {
-    const { check, timeline, cause } = this.sections;
-    const userEvents = timeline.userEvents.filter(({ kind }) => kind !== 'fault');
+    const { by, history, lastChange, causes, lastEvents } = this.failure;
+    const { ownEvents = [], actions = [], evidence = [] } = this.failure;
+    const userEvents = ownEvents.filter(({ kind }) => kind !== 'fault');
     // A loss has the events around its write instead.
     const latestUserEvents =
-      check.by === LOST_WRITES ? [] : uniqueBy(userEvents.toReversed(), ({ kind }) => kind);
-    const evidence = check.evidence.filter((link) => !isStep(link));
+      by === LOST_WRITES ? [] : uniqueBy(userEvents.toReversed(), ({ kind }) => kind);
+    const evidenceEvents = evidence.filter((link) => !isStep(link));
     // A history is checked at the end, so the run's last events say nothing about it.
-    const needsRecentEvents = cause.chain.length <= 1 && !check.history;
+    const needsRecentEvents = causes.length <= 1 && !history;
 
     return [
-      ...this.place(compact([check.znodeChange]), 'znode-change'),
-      ...this.place(timeline.ineffectiveActions, 'ineffective-action'),
+      ...this.place(compact([lastChange]), 'znode-change'),
+      ...this.place(actions, 'ineffective-action'),
       ...this.place(latestUserEvents, 'latest-user-event'),
       ...this.place(this.chainOldestFirst, 'chain'),
       ...this.place(userEvents, 'user-event'),
-      ...this.place(evidence, 'evidence'),
-      ...this.place(needsRecentEvents ? timeline.recentEvents : [], 'recent-event'),
+      ...this.place(evidenceEvents, 'evidence'),
+      ...this.place(needsRecentEvents ? lastEvents : [], 'recent-event'),
     ];
   }
 
@@ -187,7 +187,7 @@ class EventPlacer {
     const lastTraced = fromStep.findIndex(({ isInferred }) => isInferred);
     const traced = fromStep.slice(1, lastTraced < 0 ? undefined : lastTraced + 1);
 
-    const otherSteps = this.sections.timeline.steps.filter(({ path }) => path !== step.path);
+    const otherSteps = (this.failure.timeline ?? []).filter(({ path }) => path !== step.path);
     return traced.filter(({ blockedBy }) => !otherSteps.some(({ path }) => path === blockedBy));
   }
 
@@ -198,7 +198,7 @@ class EventPlacer {
 
   /** Returns the last change to the checked znode, if that is its deletion by this session expiry. */
   private znodeDeletionBy({ owner, timeMs }: StepEffect): CauseLink | undefined {
-    const change = this.sections.check.znodeChange;
+    const change = this.failure.lastChange;
     if (!owner || change?.messages?.sentence?.code !== 'expiry-deleted') return undefined;
 
     const isOfOwner = change.host === owner.host && change.process === owner.role;

@@ -7,10 +7,10 @@
 
 import { concat, msg, type Text, term } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { LeaderChange } from '../../../core/result/failure-facts.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { lastBetweenSteps } from '../../diagnosis/leader-changes.ts';
-import type { FailureSections } from '../../diagnosis/sections.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { thrownCause } from './errors.ts';
 import type { FailureReport, ReportFact, ReportForm } from './fact.ts';
@@ -35,36 +35,36 @@ import { duration, eventFact, roleOn } from './wording.ts';
 const MAX_TAKEOVER_MS = 1_000;
 
 export function timelineFacts(
-  sections: FailureSections,
+  failure: Failure,
   results: readonly StepResult[],
   form: ReportForm,
 ): Pick<FailureReport, 'timeline' | 'cause'> {
-  const { steps, events } = layOutTimeline(sections, results);
+  const { steps, events } = layOutTimeline(failure, results);
 
-  const thrown = thrownCause(sections.cause);
-  const causingStep = thrown ? undefined : findCausingStep(steps, sections);
+  const thrown = thrownCause(failure);
+  const causingStep = thrown ? undefined : findCausingStep(steps, failure);
   const otherSteps = steps.filter((entry) => entry !== causingStep);
-  const onScreen = stepsOnScreen(otherSteps, sections);
+  const onScreen = stepsOnScreen(otherSteps, failure);
   const printedSteps = (form === 'screen' ? compact([...onScreen, causingStep]) : steps).map(
     ({ step }) => step,
   );
 
   const facts = inOrder([
     ...otherSteps.map((entry) => ({
-      ...stepFact(entry, sections),
+      ...stepFact(entry, failure),
       isDetail: !onScreen.includes(entry),
     })),
-    ...leaderFacts(lastBetweenSteps(sections.timeline.leaderChanges, printedSteps)),
-    ...events.map((entry) => entryFact(entry, sections)),
+    ...leaderFacts(lastBetweenSteps(failure.leaderChanges ?? [], printedSteps)),
+    ...events.map((entry) => entryFact(entry, failure)),
   ]);
 
   return {
     timeline: compact([
-      ...ownSettingFacts(sections),
+      ...ownSettingFacts(failure),
       ...facts,
-      omissionFact(countOmitted(printedSteps, sections)),
+      omissionFact(countOmitted(printedSteps, failure)),
     ]),
-    cause: compact([thrown && eventFact(thrown), causingStep && stepFact(causingStep, sections)]),
+    cause: compact([thrown && eventFact(thrown), causingStep && stepFact(causingStep, failure)]),
   };
 }
 
@@ -118,27 +118,25 @@ function isSameTakeover(earlier: LeaderChange, later: LeaderChange): boolean {
 /** A step is called the cause only if no link to it is inferred, and its fault has not ended. */
 function findCausingStep(
   entries: readonly StepEntry[],
-  { cause, timeline }: FailureSections,
+  { causes, timeline = [] }: Failure,
 ): StepEntry | undefined {
-  const root = cause.chain.at(-1);
-  if (!root?.isCause || cause.chain.some(({ isInferred }) => isInferred)) return undefined;
+  const root = causes.at(-1);
+  if (!root?.isCause || causes.some(({ isInferred }) => isInferred)) return undefined;
 
-  const hasEnded = timeline.steps.some(
-    (step) => isSameStep(step, root) && step.endMs !== undefined,
-  );
+  const hasEnded = timeline.some((step) => isSameStep(step, root) && step.endMs !== undefined);
   return hasEnded ? undefined : entries.find(({ step }) => isSameStep(step, root));
 }
 
-function stepFact(entry: StepEntry, sections: FailureSections): ReportFact {
+function stepFact(entry: StepEntry, failure: Failure): ReportFact {
   const { step, chainEvents, ineffectiveActions } = entry;
   const effects = inOrder([
     ...settingFacts(entry),
-    ...chainEvents.map((event) => entryFact(event, sections)),
+    ...chainEvents.map((event) => entryFact(event, failure)),
     ...entry.effects.map((group) => ({
       ...effectFact(group),
-      isDetail: !isEffectShown(group, entry, sections),
+      isDetail: !isEffectShown(group, entry, failure),
     })),
-    ...ineffectiveActions.map((action) => actionFact(action, entry, sections)),
+    ...ineffectiveActions.map((action) => actionFact(action, entry, failure)),
   ]);
 
   return {
@@ -153,12 +151,8 @@ function stepFact(entry: StepEntry, sections: FailureSections): ReportFact {
 }
 
 /** Leaves out what the step already says: its place, and the properties if all are unread. A list comes last, where it may be cut. */
-function actionFact(
-  action: EventEntry,
-  { step }: StepEntry,
-  sections: FailureSections,
-): ReportFact {
-  const fact = { ...entryFact(action, sections), place: undefined };
+function actionFact(action: EventEntry, { step }: StepEntry, failure: Failure): ReportFact {
+  const fact = { ...entryFact(action, failure), place: undefined };
   const sentence = action.link.messages?.sentence;
   if (sentence?.code !== 'edit-not-reread') return fact;
 
@@ -168,8 +162,8 @@ function actionFact(
   return { ...fact, text: isWholeEdit ? text : concat`${text}: ${String(keys)}` };
 }
 
-function entryFact(entry: EventEntry, sections: FailureSections): ReportFact {
-  const fact = { ...eventFact(entry.link), isDetail: !isEventShown(entry, sections) };
+function entryFact(entry: EventEntry, failure: Failure): ReportFact {
+  const fact = { ...eventFact(entry.link), isDetail: !isEventShown(entry, failure) };
   return entry.isQuotedEdit ? markedAsQuoted(fact) : fact;
 }
 

@@ -2,8 +2,8 @@
 
 import { msg } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
+import type { Failure } from '../../../core/result/failure.ts';
 import type { OutageResult, TimeSpent } from '../../../core/result/outage.ts';
-import type { CheckSection, FailureSections } from '../../diagnosis/sections.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { longOutages, outageRemainder } from '../outage.ts';
 import { asDetail, type ReportFact } from './fact.ts';
@@ -11,12 +11,12 @@ import { duration, limitNote } from './wording.ts';
 
 const MAX_SHOWN_WAITS = 3;
 
-export function waitFacts(sections: FailureSections): ReportFact[] {
-  const { commandWaits } = sections.waited;
-  const outages = longOutages(sections);
+export function waitFacts(failure: Failure): ReportFact[] {
+  const { waits: commandWaits = [] } = failure;
+  const outages = longOutages(failure);
 
   // The short report shows the waits of a failed command, or else one outage.
-  const mainOutage = commandWaits.length > 0 ? undefined : failedOutage(outages, sections.check);
+  const mainOutage = commandWaits.length > 0 ? undefined : failedOutage(outages, failure);
   const otherOutages = outages.filter((outage) => outage !== mainOutage);
 
   return [
@@ -29,7 +29,7 @@ export function waitFacts(sections: FailureSections): ReportFact[] {
 /** The outage of a workload whose metric failed, or else the longest. */
 function failedOutage(
   outages: readonly OutageResult[],
-  { violations }: CheckSection,
+  { violations = [] }: Failure,
 ): OutageResult | undefined {
   const metrics = violations.filter((violation) => violation.kind === 'measure');
   const hasFailedMetric = ({ workload }: OutageResult) =>

@@ -10,8 +10,6 @@ import { stepOfResult } from '../../../core/runner/replay/adapt-scenario.ts';
 import { NOT_MODELLED_FAILURE } from '../../../core/scenario/fails.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
 import { leaves } from '../../../core/scenario/step-parts.ts';
-import { sectionsOf } from '../../diagnosis/failure-fields.ts';
-import type { FailureSections } from '../../diagnosis/sections.ts';
 
 const COMMAND_NOT_FOUND = 127;
 
@@ -37,7 +35,7 @@ export function isPastWaiting(
     if (isDeclaredRefusal(failure, results) || isAtRest(failure, results, staysDown)) return true;
   }
 
-  return needsGoneDaemon(sectionsOf(failure), scenario, failed, staysDown);
+  return needsGoneDaemon(failure, scenario, failed, staysDown);
 }
 
 /**
@@ -80,13 +78,12 @@ function isAtRest(
   results: readonly StepResult[],
   staysDown: (daemon: Daemon) => boolean,
 ): boolean {
-  const { now, timeline } = sectionsOf(failure);
-  const { daemons, conditions, pendingTimeouts } = now;
+  const { daemons, conditions = [], pendingTimeouts = [], timeline = [] } = failure;
   const previous = results[results.findIndex(({ path }) => path === failure.step) - 1];
 
   // The daemons may not have noticed such a step yet.
   if (previous?.verb === 'fault' || previous?.verb === 'heal') return false;
-  if (pendingTimeouts.length > 0 || timeline.steps.some(({ isInForce }) => isInForce)) return false;
+  if (pendingTimeouts.length > 0 || timeline.some(({ isInForce }) => isInForce)) return false;
   if (conditions.some(({ isDegraded }) => !isDegraded)) return false;
 
   return daemons?.broken.every((daemon) => daemon.state === 'gone' && staysDown(daemon)) ?? false;
@@ -128,7 +125,7 @@ function mayBootHost(step: Step): boolean {
  * own state.
  */
 function needsGoneDaemon(
-  { check: { violations }, now: { daemons }, cause }: FailureSections,
+  { violations = [], daemons, causes }: Failure,
   { cluster, timeline }: ScenarioModel,
   failed: StepResult | undefined,
   staysDown: (daemon: Daemon) => boolean,
@@ -139,7 +136,7 @@ function needsGoneDaemon(
   );
   if (namesGoneDaemon) return true;
 
-  const [rootCause] = cause.chain;
+  const [rootCause] = causes;
   const gone = daemons?.broken
     .filter(({ role, state }) => role === rootCause?.process && state === 'gone')
     .filter(staysDown);

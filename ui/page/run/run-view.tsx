@@ -8,7 +8,6 @@ import { hostNames } from '../../../core/base/util/host-names.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import { MAX_UNFOLDED_HOSTS } from '../../../report/chart/host-groups.ts';
-import { sectionsOf } from '../../../report/diagnosis/failure-fields.ts';
 import { markedPlace } from '../../../report/failure/interrupted-steps.ts';
 import { runningTimeouts } from '../../../report/failure/later.ts';
 import { isRealRun } from '../../../report/outcome.ts';
@@ -118,7 +117,7 @@ function RunStage({ state }: { state: RunState }) {
       failure={failure}
       steps={drawn.steps}
       momentMs={time.momentMs}
-      chain={causes.links ?? (failure ? sectionsOf(failure).cause.chain : [])}
+      chain={causes.links ?? failure?.causes ?? []}
       flags={isLater && failure && extended ? flagsOf(failure.atMs, extended) : []}
       start={initialPeriod(run)}
       scrollTo={time.scrollTo}

@@ -5,7 +5,6 @@ import type { Failure } from '../../../../core/result/failure.ts';
 import type { CauseLink } from '../../../../core/result/failure-facts.ts';
 import { withCalls } from '../../../../report/diagnosis/calls/explain.ts';
 import type { FailureContext } from '../../../../report/diagnosis/context.ts';
-import { sectionsOf } from '../../../../report/diagnosis/failure-fields.ts';
 import { stub } from '../../../support/stub.ts';
 
 const LINK = stub<CauseLink>({ host: 'm1', timeMs: 1, sentence: 'assigns work' });
@@ -16,7 +15,7 @@ test('an event gets the line that emitted it, unless it already has a location',
   const cluster = { hosts: [{ name: 'm1', index: 1 }] };
   const events = [{ timeUs: 1_000, sequence: 1, source: EMITTED_AT }];
   const causes = [LINK, { ...LINK, place: THROWN_AT }];
-  const sections = sectionsOf(stub<Failure>({ causes, lastEvents: [], state: [] }));
+  const failure = stub<Failure>({ causes, lastEvents: [], state: [] });
   const context = stub<FailureContext>({
     draft: { kind: 'fault', exit: 1 },
     timelineRun: { scenario: { cluster } },
@@ -29,6 +28,6 @@ test('an event gets the line that emitted it, unless it already has a location',
     evidence: [],
   });
 
-  const { cause } = await withCalls(sections, context, []);
-  expect(cause.chain.map(({ place }) => place)).toEqual([EMITTED_AT, THROWN_AT]);
+  const located = await withCalls(failure, context, []);
+  expect(located.causes.map(({ place }) => place)).toEqual([EMITTED_AT, THROWN_AT]);
 });
