@@ -1,11 +1,11 @@
 /** Diagnosis and redaction, in the form in which the runner is given them. */
 
 import type { RunExplainer } from '../core/runner/run-explainer.ts';
-import { withAwaitedTimeouts } from './diagnosis/awaited-timeouts.ts';
-import { explainerOf } from './diagnosis/explainer-cache.ts';
+import { explainerOf } from './diagnosis/events/explainer-cache.ts';
 import { explainFailure } from './diagnosis/failure.ts';
-import { spentLimits } from './diagnosis/spent-limits.ts';
-import { explainWaits } from './diagnosis/waits.ts';
+import { withAwaitedTimeouts } from './diagnosis/waits/awaited-timeouts.ts';
+import { spentLimits } from './diagnosis/waits/spent-limits.ts';
+import { explainWaits } from './diagnosis/waits/waits.ts';
 import { planSecondRun } from './failure/second-run/plan.ts';
 import { loadConsoleMask } from './redaction/console-mask.ts';
 

@@ -4,16 +4,16 @@ import type { AddressMismatch, Drift, HostCondition } from '../../core/result/fa
 import type { EndedRun } from '../../core/runner/run-explainer.ts';
 import type { RecordOf } from '../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
-import { type CauseSources, readHostRecords } from './causes.ts';
-import { readConditions } from './conditions.ts';
-import { isOfWorkload } from './diagnose.ts';
-import { findDrift } from './drift.ts';
-import { explainerOf } from './explainer-cache.ts';
-import { pluginsBehindCheck, pluginsOf } from './failed-programs.ts';
-import { findAddressMismatches } from './listening-addresses.ts';
-import { lostDaemons } from './lost-daemons.ts';
-import { awaitsSilencedPeer, readRunningTimeouts } from './running-timeouts.ts';
-import { failedCommand } from './symptoms.ts';
+import { type CauseSources, readHostRecords } from './causes/causes.ts';
+import { isOfWorkload } from './causes/diagnose.ts';
+import { lostDaemons } from './causes/lost-daemons.ts';
+import { failedCommand } from './causes/symptoms.ts';
+import { pluginsBehindCheck, pluginsOf } from './check/failed-programs.ts';
+import { explainerOf } from './events/explainer-cache.ts';
+import { readConditions } from './now/conditions.ts';
+import { findDrift } from './now/drift.ts';
+import { findAddressMismatches } from './now/listening-addresses.ts';
+import { awaitsSilencedPeer, readRunningTimeouts } from './waits/running-timeouts.ts';
 
 export interface FailureContext extends EndedRun, CauseSources {
   readonly draft: FailureDraft;

@@ -1,7 +1,7 @@
 /** Detects scenarios whose cluster failed to start for the same reason, so that the failure is printed only once. */
 
 import type { Failure } from '../../core/result/failure.ts';
-import { errorInOutput } from '../diagnosis/error-text.ts';
+import { errorInOutput } from '../diagnosis/errors/error-text.ts';
 import type { ScenarioReport } from '../reporter.ts';
 
 export class FailedStarts {

@@ -3,7 +3,7 @@
 import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { CallLog, CallWithValues } from '../../core/result/call-log.ts';
 import type { CallValue } from '../../core/simulator/host/records/call-values.ts';
-import type { Explainer } from '../../report/diagnosis/explainer.ts';
+import type { Explainer } from '../../report/diagnosis/events/explainer.ts';
 import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { RunCalls } from './protocol.ts';
 

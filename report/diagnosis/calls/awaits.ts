@@ -5,7 +5,7 @@ import type { RoleAwait } from '../../../core/result/call-log.ts';
 import type { PendingAwait } from '../../../core/simulator/host/records/awaits.ts';
 import type { SourceLine } from '../../../core/simulator/host/system.ts';
 import type { HostInspector } from '../../../core/trace/calls/read-log.ts';
-import type { SymptomSources } from '../symptoms.ts';
+import type { SymptomSources } from '../causes/symptoms.ts';
 import type { Subject } from './subjects.ts';
 
 interface LocatedAwait {

@@ -6,9 +6,9 @@ import type { BrokenDaemon } from '../../../core/result/failure.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
-import { isDown } from '../broken-daemons.ts';
-import { isOfWorkload } from '../diagnose.ts';
-import type { HostProgram, TraceIndex } from '../trace-index.ts';
+import { isOfWorkload } from '../causes/diagnose.ts';
+import type { HostProgram, TraceIndex } from '../events/trace-index.ts';
+import { isDown } from '../now/broken-daemons.ts';
 
 /**
  * How closely a process is tied to the failed check. The numbers are weights.

@@ -12,7 +12,7 @@ import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { hexId } from '../../../core/stdlib/java/index.ts';
 import { EPHEMERAL_PREFIX } from '../../../core/zookeeper/events.ts';
 import { parentOf } from '../../../core/zookeeper/tree/path.ts';
-import type { TraceIndex } from '../trace-index.ts';
+import type { TraceIndex } from '../events/trace-index.ts';
 import { LINK, type Subject } from './subjects.ts';
 
 export interface ZnodeChange {

@@ -11,7 +11,7 @@ import { compact } from '../../../core/base/util/lists.ts';
 import type { Failure, OtherFailure } from '../../../core/result/failure.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { entryTitle } from '../../../core/scenario/step-title.ts';
-import { errorInOutput } from '../../diagnosis/error-text.ts';
+import { errorInOutput } from '../../diagnosis/errors/error-text.ts';
 import { isDefect } from '../../diagnosis/failure-kinds.ts';
 import { eventsOfCheck } from '../../diagnosis/failure-queries.ts';
 import { isOfPluginInvariant } from '../../outcome.ts';

@@ -3,7 +3,7 @@
 import { concat, msg } from '../../../core/base/errors/message.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { UnexpectedFailure } from '../../../core/result/failure-facts.ts';
-import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
+import { isOfSilentPeer } from '../../diagnosis/errors/error-text.ts';
 import { brokenDaemons } from '../../diagnosis/failure-queries.ts';
 import { truncate } from '../../text/width.ts';
 import { mayHaveSilenced } from './errors.ts';

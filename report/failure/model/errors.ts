@@ -7,7 +7,7 @@ import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { CallParty, FailingCall } from '../../../core/result/call-log.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink, HostCondition, StepRecord } from '../../../core/result/failure-facts.ts';
-import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
+import { isOfSilentPeer } from '../../diagnosis/errors/error-text.ts';
 import { brokenDaemons, quotedError } from '../../diagnosis/failure-queries.ts';
 import { sanitizeLine } from '../../text/clean.ts';
 import { formatTimestamp } from '../../text/units.ts';

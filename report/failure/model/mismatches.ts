@@ -3,7 +3,7 @@
 import { joinTexts, msg, type Text } from '../../../core/base/errors/message.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
 import type { AddressMismatch, Drift, DriftVariant } from '../../../core/result/failure-facts.ts';
-import { baseName } from '../../diagnosis/changes.ts';
+import { baseName } from '../../diagnosis/causes/changes.ts';
 import { formatHosts } from '../../summary/roles.ts';
 import type { ReportFact } from './fact.ts';
 import { roleOn } from './wording.ts';

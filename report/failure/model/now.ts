@@ -16,8 +16,8 @@ import type {
 } from '../../../core/result/failure.ts';
 import type { HostCondition } from '../../../core/result/failure-facts.ts';
 import type { MemberResult } from '../../../core/result/result.ts';
-import { isDown } from '../../diagnosis/broken-daemons.ts';
 import { brokenDaemons, hasExplanation } from '../../diagnosis/failure-queries.ts';
+import { isDown } from '../../diagnosis/now/broken-daemons.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatPlace } from '../calls.ts';
 import { markedPlace } from '../interrupted-steps.ts';

@@ -1,7 +1,7 @@
 /** Chooses the steps of the default screen: all that changed something, or the first and last of a long timeline. */
 
 import type { Failure } from '../../../core/result/failure.ts';
-import { MAX_LISTED_STEPS } from '../../diagnosis/step-rounds.ts';
+import { MAX_LISTED_STEPS } from '../../diagnosis/timeline/step-rounds.ts';
 import { isEffectShown, isEventShown } from './timeline-details.ts';
 import { isSameStep, type ListedStep, type StepEntry } from './timeline-layout.ts';
 

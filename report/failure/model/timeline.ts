@@ -10,7 +10,7 @@ import { compact } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { LeaderChange } from '../../../core/result/failure-facts.ts';
 import type { StepResult } from '../../../core/result/step.ts';
-import { lastBetweenSteps } from '../../diagnosis/leader-changes.ts';
+import { lastBetweenSteps } from '../../diagnosis/timeline/leader-changes.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { thrownCause } from './errors.ts';
 import type { FailureReport, ReportFact, ReportForm } from './fact.ts';

@@ -14,7 +14,7 @@ import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { formatPlainSeconds } from '../../../core/simulator/kernel/time.ts';
 import { withoutNumbers } from '../../../core/trace/calls/fold.ts';
-import { shortened } from '../../diagnosis/error-text.ts';
+import { shortened } from '../../diagnosis/errors/error-text.ts';
 import { formatHosts } from '../../summary/roles.ts';
 import { describeRepeats } from '../repeats.ts';
 import type { ReportFact } from './fact.ts';

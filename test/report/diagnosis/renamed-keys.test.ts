@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { writeHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
-import { keysIn } from '../../../report/diagnosis/changes.ts';
+import { keysIn } from '../../../report/diagnosis/causes/changes.ts';
 
 test('a property that is named like a member of every object keeps its name', () => {
   const text = writeHadoopXml([

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { plainFormat } from '../../../report/text/style.ts';
 import { play } from '../../support/play.ts';
-import { labelsOf } from '../diagnosis/findings.ts';
+import { labelsOf } from '../diagnosis/causes/findings.ts';
 
 const FOLDER = 'test/fixtures/decisive-facts';
 

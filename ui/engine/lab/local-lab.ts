@@ -22,7 +22,7 @@ import { LiveSession } from '../../../features/interactive/shell/live-session.ts
 import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
-import { explainerOf } from '../../../report/diagnosis/explainer-cache.ts';
+import { explainerOf } from '../../../report/diagnosis/events/explainer-cache.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { prepareWidths } from '../../../report/text/width.ts';

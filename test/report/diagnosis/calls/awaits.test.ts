@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { findAwaits } from '../../../../report/diagnosis/calls/awaits.ts';
 import { LINK } from '../../../../report/diagnosis/calls/subjects.ts';
-import type { SymptomSources } from '../../../../report/diagnosis/symptoms.ts';
+import type { SymptomSources } from '../../../../report/diagnosis/causes/symptoms.ts';
 import { stub } from '../../../support/stub.ts';
 
 test.each([

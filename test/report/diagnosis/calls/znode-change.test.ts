@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { EPHEMERAL_PREFIX } from '../../../../core/zookeeper/events.ts';
 import { lastChangeOf } from '../../../../report/diagnosis/calls/znode-change.ts';
-import type { TraceIndex } from '../../../../report/diagnosis/trace-index.ts';
+import type { TraceIndex } from '../../../../report/diagnosis/events/trace-index.ts';
 import { stub } from '../../../support/stub.ts';
 
 function changeBy(kind: `zookeeper/${string}`) {
