@@ -39,7 +39,7 @@ import { dispatchStep } from './steps/index.ts';
 import { MissedWait } from './steps/missed-wait.ts';
 import type { ArmedStep, StepContext } from './steps/step-context.ts';
 import type { TimelineHost } from './timeline.ts';
-import type { TimelineHooks, TimelineMode } from './timeline-mode.ts';
+import type { TimelineMode } from './timeline-mode.ts';
 import { type RunnerContext, TimelineRunner } from './timeline-runner.ts';
 import { BackgroundJobs } from './view/background-jobs.ts';
 import { ChangingSteps } from './view/changing-steps.ts';
@@ -106,7 +106,6 @@ export class TimelineRun implements RunnerContext {
   /** The checks of `eventually` that failed after the first. */
   readonly otherFailures: OtherFailureDraft[] = [];
   readonly uptimeUs: number;
-  hooks: TimelineHooks = {};
   readonly viewSources: ViewSources;
   hasAcceptedLoss = false;
   onLossAccepted: StepContext['onLossAccepted'] = () => {};

@@ -18,7 +18,7 @@ import { checkEventually, failOnUntriggeredFault } from './assertions/final-chec
 import { Monitor } from './assertions/monitor.ts';
 import { TYPING_VERBS } from './assertions/step-order.ts';
 import { StepFailure } from './failure-draft.ts';
-import type { Dispatch, RunObserver } from './observer.ts';
+import { callInTurn, type Dispatch } from './observer.ts';
 import type { StepOutcome } from './outcome.ts';
 import type { RunFailure } from './run-failure.ts';
 import type { BegunStep, StepResults } from './step-results.ts';
@@ -31,7 +31,6 @@ import { describeTimeLimit } from './steps/within.ts';
 import { BoundNames } from './view/names.ts';
 
 export interface RunnerContext extends StepContext {
-  readonly observers: readonly RunObserver[];
   readonly results: StepResults;
   readonly failures: RunFailure;
   readonly workloads: { start(): Promise<void>; stop(mayGoOn: boolean): Promise<void> };
@@ -53,12 +52,12 @@ export class TimelineRunner {
 
   async run(): Promise<void> {
     const { context } = this;
-    const { scenario, timeline, names } = context;
+    const { scenario, timeline, names, observers } = context;
     let { at } = scenario;
     try {
       await this.runSetup();
       this.startedAt = timeline.now;
-      context.hooks.afterSetup?.();
+      for (const observer of observers) observer.afterSetup?.();
 
       for (const binding of scenario.bindings) {
         at = binding.at;
@@ -67,7 +66,7 @@ export class TimelineRunner {
 
       at = scenario.at;
       await context.workloads.start();
-      context.hooks.afterWorkloadsStart?.();
+      for (const observer of observers) observer.afterWorkloadsStart?.();
 
       const monitor = new Monitor(context, scenario, names);
       context.monitors.push(monitor);
@@ -78,7 +77,7 @@ export class TimelineRunner {
     }
 
     if (this.suspension) await this.suspension;
-    const mayResume = !context.failure && context.observers.some(({ mayGoOn }) => mayGoOn);
+    const mayResume = !context.failure && observers.some(({ mayGoOn }) => mayGoOn);
     timeline.end({ mayResume });
   }
 
@@ -134,21 +133,26 @@ export class TimelineRunner {
     }
 
     if (!endsWithTimeline) await monitor.judgeSoFar();
-    await context.hooks.afterFinalChecks?.();
+    await callInTurn(observers, (observer) => observer.beforeRunEnd?.());
   }
 
   async runSteps(steps: readonly Step[], scope: StepScope): Promise<void> {
+    const { observers, signals } = this.context;
     // Interactive steps are numbered too, so a step's path can differ from its position in the file.
     const prefix = scope.path === '' ? '' : `${scope.path}.`;
     let count = 0;
     const nextPath = () => `${prefix}${++count}`;
     for (const [at, step] of steps.entries()) {
-      await this.context.hooks.beforeStep?.(step, scope, nextPath, `${prefix}${at + 1}`);
+      const pathInFile = `${prefix}${at + 1}`;
+      await callInTurn(observers, (observer) =>
+        observer.beforeStep?.(step, scope, nextPath, pathInFile),
+      );
       const position = { steps, index: at, outer: scope.position };
       await this.runStep(step, { ...scope, position, path: nextPath() });
     }
-    this.context.signals.closeAll(steps);
-    if (scope.path === '') await this.context.hooks.afterLastStep?.(scope, nextPath);
+    signals.closeAll(steps);
+    if (scope.path === '')
+      await callInTurn(observers, (observer) => observer.afterLastStep?.(scope, nextPath));
   }
 
   /** Hands the step to the implementation of its verb (`dispatchStep`), and records its result. */
@@ -157,7 +161,8 @@ export class TimelineRunner {
     const { observers, timeline } = context;
     // The scenario's own durations were drawn before the run.
     const step = scope.byHand ? drawStep(undrawnStep, this.seed, scope.path) : undrawnStep;
-    const skipReason = step.skip ?? context.hooks.skipReason?.(scope);
+    const skipReason =
+      step.skip ?? observers.map((observer) => observer.skipReason?.(scope)).find(Boolean);
     if (skipReason !== undefined) return this.skip(step, skipReason, scope);
 
     // `runSetup` already follows the holders that the timeline's selectors need. Any other step must ask for its own.
@@ -180,7 +185,8 @@ export class TimelineRunner {
     } catch (error) {
       if (error instanceof StepFailure) outcome = { commands: error.commands };
       this.report(begun, outcome, { passed: false });
-      if (error instanceof Error) await context.hooks.onStepFailure?.(step, scope, error);
+      if (error instanceof Error)
+        await callInTurn(observers, (observer) => observer.onStepFailure?.(step, scope, error));
       const remark = describeTimeLimit(step, scope.names);
       if (!scope.byHand) context.failures.recordError(error, step.at, scope.path, remark);
       throw error;
@@ -194,11 +200,10 @@ export class TimelineRunner {
 
   private beginStep(begun: BegunStep): void {
     const { step, scope } = begun;
-    const { hooks, stepTracker, results, observers } = this.context;
+    const { stepTracker, results, observers } = this.context;
     this.current = translatableTitle(step);
     if (!scope.setup) this.currentAt = step.at;
 
-    hooks.onStepBegin?.(step, scope);
     this.traceStep(step, scope);
     stepTracker.begins(scope.path, step);
     results.begin(begun);

@@ -14,12 +14,14 @@ export function realMode(pace: Pacer, slackMs: number): RunMode {
     canWatchChecks: false,
     appliesRestartTimes: false,
     pace,
-    attach: ({ timelineRun }) => ({
-      // Real clients take seconds to start, so the timeline counts from when they are running.
-      afterWorkloadsStart() {
-        timelineRun.runner.startedAt = timelineRun.timeline.now;
-        timelineRun.workloads.countFromNow();
+    attach: ({ timelineRun }) => [
+      {
+        // Real clients take seconds to start, so the timeline counts from when they are running.
+        afterWorkloadsStart() {
+          timelineRun.runner.startedAt = timelineRun.timeline.now;
+          timelineRun.workloads.countFromNow();
+        },
       },
-    }),
+    ],
   };
 }

@@ -1,16 +1,16 @@
 /** Skips the remaining faults of a storm once a history looks wrong. Healing and all final checks still follow. */
 
 import type { ScenarioResult } from '../../core/result/result.ts';
-import type { TimelineHooks } from '../../core/timeline/timeline-mode.ts';
+import type { RunObserver } from '../../core/timeline/observer.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
 
 const SKIP_REASON = 'the history already looks wrong';
 
 /** @param optionalSteps the paths of the steps that may be skipped */
-export function earlyEndHooks(
+export function earlyEndObserver(
   histories: WorkloadHistories,
   optionalSteps: readonly string[],
-): TimelineHooks {
+): RunObserver {
   if (optionalSteps.length === 0) return {};
 
   histories.checksWhileGrowing = true;

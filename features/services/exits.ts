@@ -6,7 +6,7 @@
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import { isWaivedEverywhere } from '../../core/rules/waiver.ts';
-import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
@@ -15,12 +15,13 @@ import { CANNOT_RUN } from '../../core/simulator/host/records/gaps.ts';
 import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
 import type { FailureReason } from '../../core/timeline/failure-draft.ts';
+import type { RunObserver } from '../../core/timeline/observer.ts';
 import type { StepScope } from '../../core/timeline/step-scope.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { SHORT_WATCH_US } from '../../core/timeline/watch/durations.ts';
 import { mayExpectExits } from './expected-exits.ts';
 import type { MemberExits } from './member-exits.ts';
-import { processOf } from './member-states.ts';
+import { type MemberStates, processOf } from './member-states.ts';
 import { memberExited } from './rules/member-exited.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
@@ -45,11 +46,29 @@ export function observeUnusableClients({ timeline, scenario, view, observe }: Ti
   });
 }
 
+/** Extends the run's watch to the members that the timeline has restarted, and says what the run then waits for. */
+export function restartObserver(
+  timelineRun: TimelineRun,
+  members: MemberStates,
+  onWatch: RunOptions['onWatch'],
+): RunObserver {
+  return {
+    beforeRunEnd() {
+      const { runWatch, startedAt: setupEndUs } = timelineRun;
+      const { lastStartUs } = members;
+      const hasRestartedMember =
+        lastStartUs > setupEndUs && watchRestartedMembers(timelineRun, lastStartUs);
+      if (runWatch?.needsOvertime)
+        onWatch?.({ check: runWatch.unfinishedCheck?.title, hasRestartedMember });
+    },
+  };
+}
+
 /**
  * Keeps the run going for `SHORT_WATCH_US` after the last member start, so that a crash soon after a restart is
  * noticed. Returns whether that time lies ahead.
  */
-export function watchRestartedMembers(
+function watchRestartedMembers(
   { scenario, runWatch, timeline }: TimelineRun,
   lastStartUs: number,
 ): boolean {
@@ -70,10 +89,7 @@ export function watchRestartedMembers(
  * If a later check may expect the exit of a member without states, the failure waits until the run would otherwise
  * pass, or a step fails.
  */
-export function failOnExitAtStart(
-  timelineRun: TimelineRun,
-  exits: MemberExits,
-): Pick<RunHooks, 'onStepBegin' | 'onStepFailure' | 'afterFinalChecks'> {
+export function failOnExitAtStart(timelineRun: TimelineRun, exits: MemberExits): RunObserver {
   const monitor = new StartMonitor(timelineRun, exits);
 
   timelineRun.timeline.on(EVENT_KIND.state, (record) => monitor.onState(record));
@@ -82,8 +98,8 @@ export function failOnExitAtStart(
 
   return {
     onStepBegin: (step, scope) => monitor.onStepBegin(step, scope),
-    onStepFailure: async () => monitor.failIfUnexpected(),
-    afterFinalChecks: () => monitor.awaitProbations(),
+    onStepFailure: () => monitor.failIfUnexpected(),
+    beforeRunEnd: () => monitor.awaitProbations(),
   };
 }
 

@@ -5,6 +5,7 @@ import { type CommandProgram, commandPrograms } from '../../core/scenario/real-m
 import type { Check } from '../../core/scenario/step-parts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RunObserver } from '../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
 import { causeBeganUs, type ExitedMember, findExpected } from './expected-exits.ts';
@@ -18,7 +19,7 @@ interface Exit extends ExitedMember {
   expected: MemberExit['expected'];
 }
 
-export class MemberExits {
+export class MemberExits implements RunObserver {
   /** By lane and pid. */
   private readonly unexpected = new Map<string, Exit>();
   private readonly expected = new Map<string, Exit>();

@@ -3,20 +3,20 @@
  * such a cluster.
  */
 
+import { compact } from '../../core/base/util/lists.ts';
 import { asShownOnTerminal } from '../../core/base/util/terminal-escapes.ts';
 import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
-import { withoutTraps } from '../../core/workers/traps.ts';
+import type { RunObserver } from '../../core/timeline/observer.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { observeIdleDiskFaults } from './disk/idle-faults.ts';
-import { findOutsideFiles, type OutsideFile } from './disk/outside-files.ts';
-import { SharedFiles } from './disk/shared-files.ts';
-import { observeLayerFiles, observeSparedData } from './disk/spared-data.ts';
-import { earlyEndHooks } from './early-end.ts';
-import { failOnExitAtStart, observeUnusableClients, watchRestartedMembers } from './exits.ts';
-import { findSparedFiles, type SparedFiles } from './image/layer-files.ts';
+import type { MemberDisks } from './disk/member-disks.ts';
+import { OutsideData } from './disk/outside-data.ts';
+import { earlyEndObserver } from './early-end.ts';
+import { failOnExitAtStart, observeUnusableClients, restartObserver } from './exits.ts';
 import type { KeptOutput } from './kept-output.ts';
 import { MemberExits } from './member-exits.ts';
 import type { MemberStates } from './member-states.ts';
@@ -25,11 +25,6 @@ import { SERVICES_RULES } from './rules/index.ts';
 
 /** Long enough for a client that is about to give up to print why. */
 const COMMAND_GRACE_US = 5_000_000;
-/**
- * A restart may replay a file and then remove it, so a power cut looks for files at once. A long search would stall the
- * run, so the complete one waits for its end.
- */
-const MAX_FILES_AT_POWER_CUT = 2_000;
 
 interface ModeOptions {
   readonly kept: KeptOutput | undefined;
@@ -65,76 +60,28 @@ export function servicesMode(
       const exits = new MemberExits(timelineRun, members);
       observeUnusableClients(timelineRun);
       const starts = failOnExitAtStart(timelineRun, exits);
-      const stepTimes = stalls.attach(timelineRun);
+      const stallObservers = stalls.attach(timelineRun);
 
-      const sharedFiles = new SharedFiles(timelineRun, processes.commands);
+      const { commands, usedPaths, disks } = processes;
+      const outsideData = new OutsideData(timelineRun, { members, commands, usedPaths });
+      if (disks) disks.onDataLoss = (host) => outsideData.onDataLoss(host);
 
-      let setupEndUs = 0;
-      let sinceEpochMs = Date.now();
-
-      const spared: SparedFiles[] = [];
-      const outsideFiles = new Map<string, OutsideFile[]>();
-      const searchOutsideDisk = (host: string, maxFiles: number) => {
-        const launches = processes.commands.allFirstLaunches.flatMap((first) =>
-          first.host === host ? first.launch : [],
-        );
-        const used = processes.usedPaths.get(host) ?? [];
-        const files = findOutsideFiles(launches, used, sinceEpochMs, maxFiles);
-        outsideFiles.set(host, [...(outsideFiles.get(host) ?? []), ...files]);
-      };
-
-      if (processes.disks)
-        processes.disks.onDataLoss = (host) => {
-          const launches = processes.commands.allFirstLaunches.filter(
-            (launch) => launch.host === host,
-          );
-          spared.push(...findSparedFiles(launches, sinceEpochMs));
-          searchOutsideDisk(host, MAX_FILES_AT_POWER_CUT);
-        };
-
-      const observeFilesOutsideDisk = () => {
-        for (const files of spared) observeLayerFiles(files, timelineRun);
-        for (const host of outsideFiles.keys()) searchOutsideDisk(host, Infinity);
-        observeSparedData(
-          { launches: processes.commands.allFirstLaunches, outsideFiles, sinceEpochMs },
-          timelineRun,
-        );
-        sharedFiles.observe();
-      };
-
-      return {
-        ...starts,
-        ...earlyEndHooks(histories, optionalSteps),
-        onStepBegin(step, scope) {
-          starts.onStepBegin?.(step, scope);
-          stepTimes.onStepBegin(step, scope);
-        },
-        onChecksPassed(checks, world, sinceUs) {
-          exits.onChecksPassed(checks, world, sinceUs);
-          stepTimes.onChecksPassed(checks);
-        },
-        afterSetup() {
-          setupEndUs = timelineRun.timeline.now;
-          if (timelineRun.scenario.cluster.disk.writeBack !== 'never') sinceEpochMs = Date.now();
-          sharedFiles.watchStarts(members);
-          stalls.beginTimeline();
-          processes.disks?.beginTimeline();
-        },
-        async afterFinalChecks() {
-          stalls.endTimeline();
-          // The timeline can run while a simulated process waits for a promise, and so still counts as running.
-          withoutTraps(observeFilesOutsideDisk);
-          if (processes.disks) observeIdleDiskFaults(processes.disks, timelineRun);
-          await starts.afterFinalChecks?.();
-
-          const hasRestartedMember =
-            members.lastStartUs > setupEndUs &&
-            watchRestartedMembers(timelineRun, members.lastStartUs);
-          const { runWatch } = timelineRun;
-          if (runWatch?.needsOvertime)
-            onWatch?.({ check: runWatch.unfinishedCheck?.title, hasRestartedMember });
-        },
-      };
+      return compact([
+        exits,
+        ...stallObservers,
+        outsideData,
+        disks && diskObserver(disks, timelineRun),
+        starts,
+        restartObserver(timelineRun, members, onWatch),
+        earlyEndObserver(histories, optionalSteps),
+      ]);
     },
+  };
+}
+
+function diskObserver(disks: MemberDisks, timelineRun: TimelineRun): RunObserver {
+  return {
+    afterSetup: () => disks.beginTimeline(),
+    beforeRunEnd: () => observeIdleDiskFaults(disks, timelineRun),
   };
 }

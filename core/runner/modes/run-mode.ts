@@ -3,7 +3,8 @@
 import type { Coordinator, Pacer } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
 import type { LaneMessage } from '../../simulator/kernel/message.ts';
-import type { TimelineHooks, TimelineMode } from '../../timeline/timeline-mode.ts';
+import type { RunObserver } from '../../timeline/observer.ts';
+import type { TimelineMode } from '../../timeline/timeline-mode.ts';
 import type { TimelineRun } from '../../timeline/timeline-run.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
 import type { TraceReader, TraceReaderSources } from '../../trace/trace-reader.ts';
@@ -29,8 +30,8 @@ export interface RunMode extends TimelineMode {
   readonly pageStore?: RunSpecification['pageStore'];
   /** Returns the executor of all lanes, given that of the cluster's hosts. */
   withOwnLanes(hosts: Executor, spec: RunSpecification): Executor;
-  /** Connects the mode to a run that is about to start. */
-  attach(run: AttachedRun): RunHooks;
+  /** Connects the mode to a run that is about to start. Its observers come after those of every run. */
+  attach(run: AttachedRun): RunObserver[];
 }
 
 export interface AttachedRun {
@@ -43,11 +44,6 @@ export interface AttachedRun {
   readTrace(read: TraceReaderSources['read']): TraceReader;
 }
 
-export interface RunHooks extends TimelineHooks {
-  /** Whether the mode ended the run before its timeline was over. */
-  wasStoppedEarly?(): boolean;
-}
-
 export const SIMULATED_MODE: RunMode = {
   isReplayable: true,
   checksInvariants: true,
@@ -57,5 +53,5 @@ export const SIMULATED_MODE: RunMode = {
   canWatchChecks: true,
   appliesRestartTimes: true,
   withOwnLanes: (hosts) => hosts,
-  attach: () => ({}),
+  attach: () => [],
 };

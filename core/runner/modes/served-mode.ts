@@ -3,11 +3,12 @@
 import { servingDeclaration } from '../../plugin/loading/served-role.ts';
 import { OutsideHost } from '../../simulator/host/outside/outside.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
+import type { RunObserver } from '../../timeline/observer.ts';
 import { SocketLaneExecutor } from '../../workers/outside-executor.ts';
 import { networkOptionsFor } from '../machines.ts';
 import type { RunSpecification } from '../specification.ts';
 import { RunInspector } from './run-inspector.ts';
-import { type AttachedRun, type RunHooks, type RunMode, SIMULATED_MODE } from './run-mode.ts';
+import { type AttachedRun, type RunMode, SIMULATED_MODE } from './run-mode.ts';
 import {
   clientPorts,
   type ExternalPeers,
@@ -32,7 +33,7 @@ export function servedMode(peers: ExternalPeers): RunMode {
     neighbours,
     clientHosts,
     withOwnLanes: (hosts, spec) => withOutsideLanes(hosts, spec, live?.gateOf),
-    attach: (run) => serve(run, live),
+    attach: (run) => [serve(run, live)],
   };
 }
 
@@ -57,7 +58,7 @@ export function withOutsideLanes(
 function serve(
   { timelineRun, coordinator, histories, explainer, readTrace }: AttachedRun,
   live: LiveConnection | undefined,
-): RunHooks {
+): RunObserver {
   const inspector = new RunInspector(timelineRun, explainer, () =>
     readTrace(() => coordinator.tail().records),
   );
@@ -81,11 +82,13 @@ function serve(
 
   return {
     afterSetup: () => live?.onReady(timelineRun.timeline.now),
-    async afterFinalChecks() {
+    async beforeRunEnd() {
       // These failures are reported only at the end of a run, so the run must end.
       const hasFailed = timelineRun.scenario.fails || histories.check(timelineRun.timeline.now);
       if (!hasFailed) await controller.runUntilStopped();
     },
-    wasStoppedEarly: () => controller.wasStoppedEarly,
+    get hasStoppedRun() {
+      return controller.wasStoppedEarly;
+    },
   };
 }

@@ -16,14 +16,15 @@ export interface Execution {
 }
 
 export async function execute(run: PreparedRun): Promise<Execution> {
-  const { timelineRun, coordinator, histories, hooks, options } = run;
+  const { timelineRun, coordinator, histories, options } = run;
   await histories.open();
 
   // The first event calls `TimelineRunner.run`, which runs the steps.
   const outcome = await coordinator.run();
 
   const { reason, end, log } = outcome;
-  const wasInterrupted = reason === 'interrupted' || hooks.wasStoppedEarly?.() === true;
+  const wasInterrupted =
+    reason === 'interrupted' || timelineRun.observers.some(({ hasStoppedRun }) => hasStoppedRun);
   const { draft: failure, failedIn } = timelineRun.failures;
   const evidence: ExecutionEvidence = {
     endUs: end,

@@ -22,7 +22,7 @@ import type { ClientProbe } from '../clients/client-probe.ts';
 import type { Collector } from '../collectors/collector.ts';
 import { createCollectors } from '../collectors/collectors.ts';
 import { loadClusterRegistry } from '../machines.ts';
-import type { RunHooks, RunMode } from '../modes/run-mode.ts';
+import type { RunMode } from '../modes/run-mode.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
 import { suitsLongerWait } from '../outlasting.ts';
@@ -51,7 +51,6 @@ export interface PreparedRun extends Blueprint {
   readonly coordinator: Coordinator;
   readonly histories: WorkloadHistories;
   readonly explainer: RunExplainer;
-  readonly hooks: RunHooks;
   /** Set in a replay that runs clients. */
   readonly clients: ClientProbe | undefined;
   /** The caveats that plugins have found in the trace so far. */
@@ -99,9 +98,8 @@ export async function prepare(
     explainer: options.explainer,
     histories: timelineRun.histories,
   };
-  const hooks = mode.attach(attached);
-  timelineRun.hooks = hooks;
-  return { ...blueprint, ...attached, hooks, clients, invariantNotes, traceCaveats };
+  timelineRun.observers.push(...mode.attach(attached));
+  return { ...blueprint, ...attached, clients, invariantNotes, traceCaveats };
 }
 
 function createBlueprint(

@@ -19,7 +19,10 @@ export function scheduleReplays(
     const { until, next } = replay;
     if (replay.next === 'watch')
       timelineRun.watchInReplay(new ReplayWatch(timelineRun, replay.until, replay.steps));
-    if (next === 'pause') lane.at(until.timeUs, () => timelineRun.hooks.pause?.());
+    if (next === 'pause')
+      lane.at(until.timeUs, () => {
+        for (const observer of timelineRun.observers) observer.pause?.();
+      });
     if (replay.next === 'run-clients') {
       clients = new ClientProbe(timelineRun, replay.firstServer);
       clients.schedule(replay.until);

@@ -11,9 +11,9 @@ import type { Verdict } from '../../plugin/matchers/world.ts';
 import type { Whenever } from '../../scenario/step-parts.ts';
 import { formatSeconds, SECOND } from '../../simulator/kernel/time.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunObserver } from '../observer.ts';
 import type { RunContext } from '../run-context.ts';
 import { windowFrom } from '../temporal/within.ts';
-import type { TimelineHooks } from '../timeline-mode.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import type { AnswerWatch } from '../watch/recorder/answer-watch.ts';
@@ -28,7 +28,7 @@ import { SignalRecording } from './signal-recording.ts';
 const ANNOUNCEMENT_US = 1 * SECOND;
 
 export type MonitorContext = RunContext & {
-  readonly hooks: TimelineHooks;
+  readonly observers: readonly RunObserver[];
   readonly runWatch?: Pick<RunWatch, 'watchAnswer'> | undefined;
 };
 
@@ -145,7 +145,7 @@ export class WheneverMonitor {
 
     if (decision.kind === 'held') {
       this.answerWatch?.onAnswered(window);
-      context.hooks.onChecksPassed?.(rule.answer, world, time);
+      for (const observer of context.observers) observer.onChecksPassed?.(rule.answer, world, time);
       observeDoubts(context.observe, recording.doubtsIn(decision.at, decision.at));
       return recording.close();
     }

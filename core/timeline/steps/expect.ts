@@ -42,7 +42,8 @@ export async function runExpect(
       await context.timeline.until(holds, window.deadline);
     if (!scope.setup) observePass(running, recording, decision, window);
     if (!isPluginSpan(step.at))
-      context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
+      for (const observer of context.observers)
+        observer.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
 
     const awaitedFromUs = step.within && window.lasts === 0 ? window.start : undefined;
     const passed = { ...handOver(recording, decision), awaitedFromUs, deadlineUs: window.deadline };

@@ -12,11 +12,11 @@ import type { Monitor } from '../assertions/monitor.ts';
 import type { StepOrder } from '../assertions/step-order.ts';
 import type { StepSignal, StepSignals } from '../assertions/step-signals.ts';
 import type { OtherFailureDraft } from '../failure-draft.ts';
+import type { RunObserver } from '../observer.ts';
 import type { StepOutcome } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepScope } from '../step-scope.ts';
 import type { StepTracker } from '../step-tracker.ts';
-import type { TimelineHooks } from '../timeline-mode.ts';
 import type { StepHandle } from '../view/names.ts';
 import type { ViewSources } from '../view/step-view.ts';
 
@@ -45,7 +45,7 @@ export interface MissedWaitKeeper {
 }
 
 export interface StepContext extends RunContext {
-  readonly hooks: TimelineHooks;
+  readonly observers: readonly RunObserver[];
   readonly commands: Commands;
   readonly edits: FileEdits;
   readonly supervisor: Supervisor;

@@ -31,7 +31,8 @@ export async function runWait(
   try {
     const { window, decision } = await decided;
     if (decision.kind === 'held') {
-      context.hooks.onChecksPassed?.([until.event], recording.run.world, sinceTime(running));
+      for (const observer of context.observers)
+        observer.onChecksPassed?.([until.event], recording.run.world, sinceTime(running));
       const world = recording.run.world.copy();
       scope.names.bindCaptures(recording.run.captured);
       return { ...heldAt(running, decision.at), passed: { viewOf: () => world.copy() } };

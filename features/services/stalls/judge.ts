@@ -4,6 +4,7 @@ import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Note } from '../../../core/result/note.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { noteKey, notesOn } from '../../../core/rules/judge.ts';
+import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import type { OutputSource } from '../output.ts';
@@ -43,17 +44,21 @@ export class StallJudge {
     private readonly throttling: ThrottleMeter,
   ) {}
 
-  attach(timelineRun: TimelineRun): StepTimes {
-    this.run = { timelineRun, times: new StepTimes(timelineRun) };
-    return this.run.times;
+  attach(timelineRun: TimelineRun): RunObserver[] {
+    const times = new StepTimes(timelineRun);
+    this.run = { timelineRun, times };
+    return [
+      times,
+      { afterSetup: () => this.beginTimeline(), beforeRunEnd: () => this.endTimeline() },
+    ];
   }
 
-  beginTimeline(): void {
+  private beginTimeline(): void {
     this.stalls = this.meter.startNewList();
     this.throttled = this.throttling.startNewList();
   }
 
-  endTimeline(): void {
+  private endTimeline(): void {
     this.meter.startNewList();
     this.throttling.startNewList();
   }

@@ -11,6 +11,7 @@ import {
   type TimeLimit,
 } from '../../../core/scenario/step-parts.ts';
 import { changesCluster, isAction } from '../../../core/timeline/assertions/step-order.ts';
+import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { StepScope } from '../../../core/timeline/step-scope.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { Period } from './exposure.ts';
@@ -56,7 +57,7 @@ type MetricOptions = Readonly<
     Record<'since' | 'during' | 'outside', string | undefined> & { is: Matcher }
 >;
 
-export class StepTimes {
+export class StepTimes implements RunObserver {
   private readonly begun: BegunStep[] = [];
 
   constructor(private readonly timelineRun: TimelineRun) {}
