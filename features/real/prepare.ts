@@ -9,14 +9,9 @@ import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import {
-  type LeftOutCheck,
-  type ObservablePart,
-  observablePart,
-  writtenText,
-} from './compare/left-out.ts';
 import { withNeededDisks } from './disk/demand.ts';
 import { requireDiskSupport } from './disk/requirements.ts';
+import { type LeftOutCheck, type ObservablePart, observablePart, writtenText } from './left-out.ts';
 import { type Installation, install } from './machine/install.ts';
 import { loadRealPluginsFor } from './plugins.ts';
 import { forRoles } from './releases.ts';

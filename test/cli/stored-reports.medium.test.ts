@@ -10,7 +10,7 @@ import { readOldReport } from '../../cli/commands/assess/old-report.ts';
 import { type RunReportFile, readReports } from '../../cli/commands/merge-reports/read-reports.ts';
 import { describeDamage } from '../../core/scenario/schema/published.ts';
 import { matchRows } from '../../features/assess/comparison/match-rows.ts';
-import { readSaved } from '../../features/real/compare/saved.ts';
+import { readSaved } from '../../features/compare/saved.ts';
 import { packagedValidator } from '../core/scenario/schema/validator.ts';
 import { quorate } from '../support/cli.ts';
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { findSavedOutcome } from '../../features/real/compare/saved.ts';
+import { findSavedOutcome } from '../../features/compare/saved.ts';
 import { builtInRegistry } from '../support/built-in.ts';
 import { tryPredictions } from '../support/outage-warnings.ts';
 import { playScenarios, SHORT_LABS } from './play-scenarios.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { uniqueNameFilter } from '../../core/runner/planned-run.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
-import { findSavedOutcome } from '../../features/real/compare/saved.ts';
+import { findSavedOutcome } from '../../features/compare/saved.ts';
 import { start } from '../support/cli.ts';
 import { expectKnown } from './saved.ts';
 

@@ -3,7 +3,7 @@
  * exactly these differences, and docs/evidence/scenarios.md lists them. Remove an entry when its cause is mended.
  */
 
-import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
+import type { OutcomeDifference } from '../../features/compare/outcome.ts';
 
 interface KnownDifference {
   /** `STEP WHAT` for each difference that `quorate compare --json` lists. A `count` is a `measure` that is no duration. */

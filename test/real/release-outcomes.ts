@@ -3,7 +3,7 @@
 import { basename, dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { readSaved, type SavedOutcome } from '../../features/real/compare/saved.ts';
+import { readSaved, type SavedOutcome } from '../../features/compare/saved.ts';
 import type { Entry } from '../support/selection.ts';
 
 const FOLDER = 'test/real/releases';

@@ -3,16 +3,16 @@
 import { expect } from 'vitest';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { aspectsOf } from '../../features/real/compare/aspects.ts';
-import { compareRuns } from '../../features/real/compare/compare.ts';
-import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
-import { outcomeOf } from '../../features/real/compare/outcome.ts';
+import { aspectsOf } from '../../features/compare/aspects.ts';
+import { compareRuns } from '../../features/compare/compare.ts';
+import type { OutcomeDifference } from '../../features/compare/outcome.ts';
+import { outcomeOf } from '../../features/compare/outcome.ts';
 import {
   findSavedOutcome,
   type SavedOutcome,
   savedOutcomePath,
   withDisksAsSaved,
-} from '../../features/real/compare/saved.ts';
+} from '../../features/compare/saved.ts';
 import { findPlayablePart } from '../../features/real/prepare.ts';
 import { play } from '../support/ways.ts';
 import { KNOWN_DIFFERENCES } from './known-differences.ts';

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
-import { outcomeOf } from '../../features/real/compare/outcome.ts';
-import { findSavedOutcome } from '../../features/real/compare/saved.ts';
+import { outcomeOf } from '../../features/compare/outcome.ts';
+import { findSavedOutcome } from '../../features/compare/saved.ts';
 import { ZNODES } from '../../tools/docs/znodes.ts';
 import { play } from '../support/play.ts';
 

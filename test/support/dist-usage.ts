@@ -10,7 +10,7 @@ const BUILT_ENTRIES = [
   'features/run/run',
   'core/scenario/load-scenarios',
   'features/import/index',
-  'features/real/compare/compare',
+  'features/compare/compare',
   'features/test-api/index',
 ];
 const ENTRY = new RegExp(`^(?:\\.\\./)+(${BUILT_ENTRIES.join('|')})\\.ts$`);

@@ -10,7 +10,7 @@ import { type Entry, readSelection, select } from './selection.ts';
 
 /** These decide whether a run agrees with a saved outcome of the real software. */
 export const OUTCOME_JUDGES = [
-  'features/real/compare',
+  'features/compare',
   'cli/commands/compare',
   'test/real/saved.ts',
   'test/real/known-differences.ts',

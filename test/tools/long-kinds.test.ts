@@ -80,9 +80,9 @@ test('an ordinary run leaves out most expensive files, but no golden file, packa
     'test/docs/guide.long.test.ts',
     'test/clusters/clusters.long.test.ts',
     'test/apache/apache.long.test.ts',
-    'test/features/real/compare/damages.long.test.ts',
-    'test/features/real/compare/partial.long.test.ts',
-    'test/features/real/compare/releases.long.test.ts',
+    'test/features/compare/damages.long.test.ts',
+    'test/features/compare/partial.long.test.ts',
+    'test/features/compare/releases.long.test.ts',
   ];
   expect(LEFT_OUT.length).toBeGreaterThan(FILES.length / 2);
   expect(kept.filter((file) => !UNTOUCHED.includes(file))).toEqual([]);

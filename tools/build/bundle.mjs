@@ -42,7 +42,7 @@ const ENTRIES = [
   'core/scenario/load-scenarios.ts',
   'core/scenario/default-timing.ts',
   'features/import/index.ts',
-  'features/real/compare/compare.ts',
+  'features/compare/compare.ts',
   'bench/raw-client.ts',
   ...globSync(['plugins/*/index.ts', 'plugins/*/{public,real}/index.ts']).sort(),
 ];

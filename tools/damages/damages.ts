@@ -19,7 +19,7 @@ import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
-import { savedOutcomePath } from '../../features/real/compare/saved.ts';
+import { savedOutcomePath } from '../../features/compare/saved.ts';
 import { scoresOf } from '../../test/real/damages/score.ts';
 import { type Daemon, SYSTEMS, type System } from './damage-targets.ts';
 

@@ -5,7 +5,7 @@ import {
   findSavedOutcome,
   type SavedOutcome,
   savedOutcomePath,
-} from '../../features/real/compare/saved.ts';
+} from '../../features/compare/saved.ts';
 
 /** @throws Error if the outcome is stale, since skipping it would silently change a figure */
 export function savedEvidence(scenario: ScenarioModel): SavedOutcome | undefined {
@@ -14,6 +14,6 @@ export function savedEvidence(scenario: ScenarioModel): SavedOutcome | undefined
   throw new Error(
     `${savedOutcomePath(scenario)} is stale. If you changed the scenario or its cluster, run ` +
       `\`quorate compare ${scenario.file} --save\`. Otherwise, your change makes users' outcomes stale too: ` +
-      'see features/real/compare/saved-fingerprint.ts.',
+      'see features/compare/saved-fingerprint.ts.',
   );
 }

@@ -51,7 +51,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
   'saved-outcomes': {
     title: 'The outcomes that `quorate compare --save` writes',
-    file: 'features/real/compare/saved.ts',
+    file: 'features/compare/saved.ts',
     type: 'SavedOutcomes',
   },
   config: {

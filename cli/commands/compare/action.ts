@@ -2,14 +2,14 @@
 
 import type { Command } from 'commander';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { LoadOptions } from '../../../features/import/load-project.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
-import { checkOutcomePath } from '../../../features/real/compare/saved.ts';
+import { checkOutcomePath } from '../../../features/compare/saved.ts';
 import {
   type FormerCluster,
   findFormerScenario,
   formerClusterTexts,
-} from '../../../features/real/compare/upgrade/legacy-clusters.ts';
+} from '../../../features/compare/upgrade/legacy-clusters.ts';
+import type { LoadOptions } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/import/load-project.ts';
 import { type PrepareOptions, prepareRealRuns } from '../../../features/real/prepare.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';

@@ -12,40 +12,40 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import { allSteps, type ScenarioModel } from '../../../core/scenario/model.ts';
 import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
-import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
-import { compareRuns, isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
-import type { LeftOutCheck } from '../../../features/real/compare/left-out.ts';
-import { checksWithUnknownMoment } from '../../../features/real/compare/monitors.ts';
+import { type Aspect, aspectsOf } from '../../../features/compare/aspects.ts';
+import { compareRuns, isExplainedBySlowMachine } from '../../../features/compare/compare.ts';
+import { measureLoad } from '../../../features/compare/load.ts';
+import { checksWithUnknownMoment } from '../../../features/compare/monitors.ts';
 import type {
   OutcomeDifference,
   RunComparison,
   SimulatedRange,
   SlowClients,
   SlowStart,
-} from '../../../features/real/compare/outcome.ts';
+} from '../../../features/compare/outcome.ts';
 import {
   type ComparedOutcome,
   haveSameResult,
   outcomeOf,
   STAGE_PATH,
-} from '../../../features/real/compare/outcome.ts';
+} from '../../../features/compare/outcome.ts';
 import {
   hasOutcomeOfIdleMachine,
   type SavedOutcome,
   saveOutcome,
   unconfirmedChecks,
-} from '../../../features/real/compare/saved.ts';
-import { findSeedsWithResult, type ResultSeeds } from '../../../features/real/compare/seeds.ts';
-import { weakenedCounts } from '../../../features/real/compare/throughput.ts';
-import type { UnconfirmedCheck } from '../../../features/real/compare/unconfirmed.ts';
-import type { FormerCluster } from '../../../features/real/compare/upgrade/legacy-clusters.ts';
+} from '../../../features/compare/saved.ts';
+import { findSeedsWithResult, type ResultSeeds } from '../../../features/compare/seeds.ts';
+import { weakenedCounts } from '../../../features/compare/throughput.ts';
+import type { UnconfirmedCheck } from '../../../features/compare/unconfirmed.ts';
+import type { FormerCluster } from '../../../features/compare/upgrade/legacy-clusters.ts';
 import {
   type OtherUptimes,
   uptimesAfter,
   withFixedUptime,
-} from '../../../features/real/compare/uptimes.ts';
+} from '../../../features/compare/uptimes.ts';
 import { losslessPowerCuts } from '../../../features/real/disk/demand.ts';
-import { measureLoad } from '../../../features/real/machine/load.ts';
+import type { LeftOutCheck } from '../../../features/real/left-out.ts';
 import type { PlayablePart } from '../../../features/real/prepare.ts';
 import { type RealOptions, realRunner } from '../../../features/real/runner.ts';
 import { withSlack } from '../../../features/real/slack.ts';

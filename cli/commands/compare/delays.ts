@@ -1,7 +1,7 @@
 /** Describes the delays in a real run that JVM start-up, machine load or slow clients can explain. */
 
-import { isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
-import type { SlowClients } from '../../../features/real/compare/outcome.ts';
+import { isExplainedBySlowMachine } from '../../../features/compare/compare.ts';
+import type { SlowClients } from '../../../features/compare/outcome.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import type { ScenarioComparison } from './comparison.ts';
 

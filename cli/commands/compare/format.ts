@@ -2,15 +2,15 @@
 
 import { compact } from '../../../core/base/util/lists.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import { ASPECTS, type Aspect } from '../../../features/real/compare/aspects.ts';
-import { errorsByConcern } from '../../../features/real/compare/errors.ts';
-import { describeRange } from '../../../features/real/compare/measures.ts';
+import { ASPECTS, type Aspect } from '../../../features/compare/aspects.ts';
+import { errorsByConcern } from '../../../features/compare/errors.ts';
+import { describeRange } from '../../../features/compare/measures.ts';
 import {
   type ComparedOutcome,
   haveSameResult,
   STAGE_PATH,
-} from '../../../features/real/compare/outcome.ts';
-import type { ResultSeeds } from '../../../features/real/compare/seeds.ts';
+} from '../../../features/compare/outcome.ts';
+import type { ResultSeeds } from '../../../features/compare/seeds.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { formatVersions, humanDuration } from '../../../report/text/units.ts';
 import { truncate } from '../../../report/text/width.ts';

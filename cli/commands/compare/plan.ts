@@ -6,13 +6,13 @@ import { withoutDefaultRestartTimes } from '../../../core/scenario/default-timin
 import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
-import { estimateRealMs } from '../../../features/real/compare/estimate.ts';
+import { estimateRealMs } from '../../../features/compare/estimate.ts';
 import {
   findSavedOutcome,
   savedOutcomePath,
   withDisksAsSaved,
-} from '../../../features/real/compare/saved.ts';
-import { withFixedUptime } from '../../../features/real/compare/uptimes.ts';
+} from '../../../features/compare/saved.ts';
+import { withFixedUptime } from '../../../features/compare/uptimes.ts';
 import { findLackingCommands } from '../../../features/real/lacking-commands.ts';
 import { findPlayablePart } from '../../../features/real/prepare.ts';
 import type { UnsupportedFeature } from '../../../features/real/unsupported.ts';

@@ -1,13 +1,13 @@
 /** The table of a comparison: the simulated and the real run step by step, with each difference below its step. */
 
-import type { OutcomeDifference } from '../../../features/real/compare/outcome.ts';
+import type { OutcomeDifference } from '../../../features/compare/outcome.ts';
 import {
   begunSteps,
   type ComparedOutcome,
   type ComparedStep,
   STILL_RUNNING,
   statesAfter,
-} from '../../../features/real/compare/outcome.ts';
+} from '../../../features/compare/outcome.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { truncate } from '../../../report/text/width.ts';
 

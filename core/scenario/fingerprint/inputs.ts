@@ -15,7 +15,7 @@
  * line endings, and `withCode` replaces the absolute path of each plugin and script with a hash of its code.
  *
  * Fingerprints also outlive a release: they are stored in reports, and the real outcomes that users commit build on
- * `scenarioInputs` (`features/real/compare/saved-fingerprint.ts`). A new field of the model must be undefined in
+ * `scenarioInputs` (`features/compare/saved-fingerprint.ts`). A new field of the model must be undefined in
  * scenarios that do not use it, or be excluded. Even a default of `false` or `[]` would invalidate the stored hashes.
  * For the same reason, `clusterInputs` leaves out the wording of assumptions.
  */

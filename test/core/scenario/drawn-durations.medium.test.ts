@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { type ComparisonPlan, SIMULATION } from '../../../cli/commands/compare/comparison.ts';
 import { planComparison } from '../../../cli/commands/compare/plan.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
+import { scenarioFingerprint } from '../../../features/compare/saved-fingerprint.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { play } from '../../support/play.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';

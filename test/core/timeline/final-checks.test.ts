@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { truncateAtLine } from '../../../core/runner/up-to-line.ts';
-import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
+import { scenarioFingerprint } from '../../../features/compare/saved-fingerprint.ts';
 import { play, playAsFile } from '../../support/play.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';
 import { LIT, verdictOf } from './lamp.ts';

@@ -8,13 +8,13 @@ import {
 } from '../../../core/plugin/declarations/statement.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { scenarioFingerprint } from '../../../features/compare/saved-fingerprint.ts';
+import { fingerprintsWithSentences } from '../../../features/compare/upgrade/index.ts';
 import { NO_CORRECTIONS, withoutCorrected } from '../../../features/import/corrections.ts';
 import { formatProjectFile, type Guess, standInsNamedIn } from '../../../features/import/index.ts';
 import { listUnsettled } from '../../../features/import/unsettled.ts';
 import { upgradeSettled } from '../../../features/import/upgrade-sentences.ts';
 import { assume } from '../../../features/import/wordings.ts';
-import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
-import { fingerprintsWithSentences } from '../../../features/real/compare/upgrade/index.ts';
 import { folderWith, haKeys, imported, site } from './support.ts';
 
 function withFencingScript(path: string) {

@@ -5,8 +5,8 @@
 
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { outcomeOf } from '../../../features/real/compare/outcome.ts';
-import { findSavedOutcome, type SavedOutcome } from '../../../features/real/compare/saved.ts';
+import { outcomeOf } from '../../../features/compare/outcome.ts';
+import { findSavedOutcome, type SavedOutcome } from '../../../features/compare/saved.ts';
 import { play as playScenario } from '../../support/play.ts';
 import { play } from '../../support/ways.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { ComparedOutcome } from '../../../features/real/compare/outcome.ts';
+import type { ComparedOutcome } from '../../../features/compare/outcome.ts';
 
 export interface Score {
   readonly damage: string;

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import { scenarioFingerprint } from '../../../../features/real/compare/saved-fingerprint.ts';
+import { scenarioFingerprint } from '../../../../features/compare/saved-fingerprint.ts';
 import { losslessPowerCuts } from '../../../../features/real/disk/demand.ts';
 import { findPlayablePart, findUnsupported } from '../../../../features/real/prepare.ts';
 
