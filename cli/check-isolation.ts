@@ -6,9 +6,9 @@ import type { Problem, Span } from '../core/plugin/values/source.ts';
 import type { ClusterModel, ScenarioModel } from '../core/scenario/model.ts';
 import type { Nemesis } from '../core/scenario/nemesis.ts';
 import { commandPrograms } from '../core/scenario/real-members.ts';
-import { findDiskObstacle } from '../features/real/disk/requirements.ts';
+import { findDiskObstacle } from '../features/machine/disk/requirements.ts';
+import { requireNetworkSupport } from '../features/machine/namespaces/requirements.ts';
 import { findStepThatNeedsDisks, stormsNeedDisks } from '../features/services/disk/demand.ts';
-import { requireNetworkSupport } from '../features/services/network/requirements.ts';
 
 /** @param scenarios each must have real programs */
 export async function checkIsolationOfRuns(

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMap, isScalar, type Pair, parseDocument, type YAMLMap } from 'yaml';
 import { CLUSTER_FILE } from '../features/import/index.ts';
-import { findDiskObstacle } from '../features/real/disk/requirements.ts';
+import { findDiskObstacle } from '../features/machine/disk/requirements.ts';
 import { packageRoot, type Replacement, templateFiles } from './scaffold.ts';
 
 export interface RealService {

@@ -14,7 +14,7 @@ export interface Subject {
   readonly at: Span;
 }
 
-interface JudgeSettings {
+export interface JudgeSettings {
   readonly waivers?: readonly Waiver[] | undefined;
   /** The rules of features and plugins. Those of `core` always apply. */
   readonly rules?: readonly Rule[] | undefined;

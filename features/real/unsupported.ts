@@ -16,9 +16,9 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { commandWords } from '../../core/stdlib/formats/shell-commands.ts';
 import { collectChecks } from '../../core/timeline/assertions/check-needs.ts';
 import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
+import { isReadOnly } from '../machine/namespaces/sandbox.ts';
 import { loggedEventFields } from './hosts/daemons.ts';
 import { diskOf } from './hosts/equipment.ts';
-import { isReadOnly } from './machine/sandbox.ts';
 import type { RealPlugin } from './plugins.ts';
 import { PROCESS_EVENTS, reportedShare } from './unreported-programs.ts';
 

@@ -1,7 +1,7 @@
 /** The variables that a real process gets from Quorate's own environment. */
 
 import type { ClusterModel } from '../../core/scenario/model.ts';
-import { loaderVariables } from '../real/machine/programs.ts';
+import { loaderVariables } from '../machine/tools/programs.ts';
 
 /** Python would otherwise keep its output in a buffer, so that states would change late. */
 const DEFAULTS = { PYTHONUNBUFFERED: '1' };

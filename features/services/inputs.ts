@@ -9,7 +9,7 @@ import { compact, unique } from '../../core/base/util/lists.ts';
 import { allContainerLayers } from '../../core/plugin/declarations/programs.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms, imagePrograms } from '../../core/scenario/real-members.ts';
-import { entriesOf } from './image/root-paths.ts';
+import { entriesOf } from '../machine/images/root-paths.ts';
 import { variableFilesOf } from './image/variable-files.ts';
 import {
   filesNamedBy,

@@ -13,8 +13,8 @@ import { timestampAt, undoneMs, type WallClock } from '../../core/result/wall-cl
 import { KEPT_RUN_MARKER } from '../../core/scenario/kept-run-marker.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import type { IsolatedDisks } from '../real/disk/isolated-disks.ts';
-import { createLogDirectory } from '../real/machine/kept-logs.ts';
+import type { IsolatedDisks } from '../machine/disk/isolated-disks.ts';
+import { createLogDirectory } from '../machine/tools/kept-logs.ts';
 import { copyData } from './folder/data-copy.ts';
 import { KEPT_PATH } from './folder/layout.ts';
 import { KeptLogs } from './kept-logs.ts';

@@ -15,8 +15,8 @@ import { loginEnvironment } from '../../core/simulator/host/host.ts';
 import type { InputChunk } from '../../core/simulator/host/outside/input-relay.ts';
 import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
 import { withoutRemovedVariables } from '../../core/simulator/host/process/start-changes.ts';
-import { listenOnLoopback } from '../serve/listen.ts';
-import type { Input, Launch, Poll } from './keeper/protocol.ts';
+import type { Input, Launch, Poll } from '../machine/keeper/protocol.ts';
+import { listenOnLoopback } from '../machine/network/loopback.ts';
 import { textsWithPlaceholders } from './placeholders.ts';
 
 export interface Member {

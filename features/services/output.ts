@@ -6,7 +6,7 @@ import type {
   RealProcessReport,
   StartRequest,
 } from '../../core/simulator/host/outside/stand-ins.ts';
-import type { KeeperEvent } from './keeper/protocol.ts';
+import type { KeeperEvent } from '../machine/keeper/protocol.ts';
 
 /** The most that one process may print in a minute. */
 const LIMITS = { lines: 1_500_000, characters: 150_000_000 };

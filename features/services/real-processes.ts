@@ -16,18 +16,18 @@ import {
   type StartRequest,
   standInName,
 } from '../../core/simulator/host/outside/stand-ins.ts';
-import type { IsolatedDisks, RootSpawner } from '../real/disk/isolated-disks.ts';
-import { requireDiskSupport } from '../real/disk/requirements.ts';
+import type { IsolatedDisks, RootSpawner } from '../machine/disk/isolated-disks.ts';
+import { requireDiskSupport } from '../machine/disk/requirements.ts';
+import { KeeperLink, type KeeperSpawner } from '../machine/keeper/link.ts';
+import type { KeeperEvent, KeeperRequest, Launch, UsedPaths } from '../machine/keeper/protocol.ts';
+import { LOOPBACK } from '../machine/network/loopback.ts';
 import { Gateway } from '../serve/gateway.ts';
-import { LOOPBACK } from '../serve/listen.ts';
 import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
 import { MemberDisks } from './disk/member-disks.ts';
 import { inheritedEnvironment } from './environment.ts';
 import type { ClusterImages } from './image/cluster-images.ts';
 import { launchInImage } from './image/launch.ts';
-import type { KeeperEvent, KeeperRequest, Launch, UsedPaths } from './keeper/protocol.ts';
-import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
 import { IsolatedHosts } from './network/isolated-hosts.ts';
 import type { NetworkContext, ProcessNetwork } from './network/process-network.ts';

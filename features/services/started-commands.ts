@@ -7,7 +7,7 @@ import { quoted } from '../../core/plugin/values/shell-words.ts';
 import type { RealCommand } from '../../core/result/result.ts';
 import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
 import { maskSecrets } from '../../report/redaction/secret-mask.ts';
-import type { Launch } from './keeper/protocol.ts';
+import type { Launch } from '../machine/keeper/protocol.ts';
 import { isSuspect } from './output-secrets.ts';
 
 /** A workload starts its client once for each operation, so only the first few commands are kept. */

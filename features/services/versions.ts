@@ -8,8 +8,8 @@ import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
 import type { ProgramVersion } from '../../core/result/result.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
+import { shellFor } from '../machine/keeper/shell.ts';
 import { inheritedEnvironment } from './environment.ts';
-import { shellFor } from './keeper/shell.ts';
 
 const TIMEOUT_MS = 60_000;
 const DOTTED_NUMBER = /\d+(\.\d+)+/;

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { lacksDisks } from '../features/real/disk/support.ts';
+import { lacksDisks } from '../features/machine/disk/support.ts';
 import { missing } from '../features/serve/clients/missing.ts';
 import { quorate } from '../support/cli.ts';
 import { blocksOf, playPage } from './pages.ts';

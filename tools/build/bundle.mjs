@@ -118,8 +118,8 @@ await loader.write({ file: join(folder, LOADER), format: 'cjs', strict: true, co
 // The keeper of real processes and the file server of isolated disks are standalone too.
 const standalones = [
   'features/real/agent',
-  'features/services/keeper',
-  'features/real/disk/server',
+  'features/machine/keeper',
+  'features/machine/disk/server',
 ];
 for (const name of standalones) {
   const standalone = await rolldown({ input: `${name}/main.ts`, platform: 'node' });

@@ -8,7 +8,7 @@ import {
   type DiskState,
   drawProgram,
   PAUSE_MS,
-} from '../../test/features/real/disk/ext4/programs.ts';
+} from '../../test/features/machine/disk/ext4/programs.ts';
 
 /** Clock ticks and write-backs race with the calls, so one run does not show what ext4 loses every time. */
 const RUNS_PER_PROGRAM = 3;
@@ -31,4 +31,4 @@ const lines = seeds.map((seed, index) => {
   const results = states.slice(index * RUNS_PER_PROGRAM, (index + 1) * RUNS_PER_PROGRAM);
   return `${JSON.stringify({ seed, states: uniqueBy(results, (state) => JSON.stringify(state)) })}\n`;
 });
-writeFileSync(pathOf('../../test/features/real/disk/ext4/recorded.jsonl'), lines.join(''));
+writeFileSync(pathOf('../../test/features/machine/disk/ext4/recorded.jsonl'), lines.join(''));

@@ -44,7 +44,7 @@ import {
   uptimesAfter,
   withFixedUptime,
 } from '../../../features/compare/uptimes.ts';
-import { losslessPowerCuts } from '../../../features/real/disk/demand.ts';
+import { losslessPowerCuts } from '../../../features/real/disks-on-demand.ts';
 import type { LeftOutCheck } from '../../../features/real/left-out.ts';
 import type { PlayablePart } from '../../../features/real/prepare.ts';
 import { type RealOptions, realRunner } from '../../../features/real/runner.ts';

@@ -13,7 +13,7 @@ import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
-import { createLogDirectory } from '../../real/machine/kept-logs.ts';
+import { createLogDirectory } from '../../machine/tools/kept-logs.ts';
 import type { RunPool } from '../../run/pool/run-pool.ts';
 import { commandsRunner } from '../../services/commands-runner.ts';
 import { completeFolder } from '../../services/folder/complete.ts';

@@ -3,8 +3,9 @@
 import type { HostCommand } from '../../../core/simulator/host/control/control.ts';
 import type { FileContent } from '../../../core/simulator/host/disk/image.ts';
 import type { KindAndData } from '../../../core/simulator/kernel/events.ts';
+import { RUN_DIRECTORY } from '../../machine/namespaces/sandbox.ts';
 
-/** The paths of Quorate's files inside a host. Only `run` is writable, and a power-off empties it. */
+/** The paths of Quorate's files inside a host. */
 export const SANDBOX_PATHS = {
   node: '/quorate/node',
   agent: '/quorate/agent.cjs',
@@ -12,7 +13,7 @@ export const SANDBOX_PATHS = {
   plugins: '/quorate/plugins',
   software: '/quorate/software',
   built: '/quorate/built',
-  run: '/quorate/run',
+  run: RUN_DIRECTORY,
 } as const;
 
 export type AgentRequest =

@@ -4,14 +4,17 @@ import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import {
+  type IsolatedNetwork,
+  SANDBOX_INFO_FD,
+} from '../../machine/namespaces/isolated-network.ts';
+import type { Mounts } from '../../machine/namespaces/sandbox.ts';
+import { waitForExitError } from '../../machine/tools/exit-error.ts';
+import {
   type AgentReport,
   type AgentRequest,
   parseReport,
   SANDBOX_PATHS,
 } from '../agent/protocol.ts';
-import { waitForExitError } from '../machine/exit-error.ts';
-import { type IsolatedNetwork, SANDBOX_INFO_FD } from '../machine/isolated-network.ts';
-import type { Mounts } from '../machine/sandbox.ts';
 
 export class AgentConnection {
   /** The pid of the sandbox's first process, as seen from outside its PID namespace. Undefined if it did not start. */

@@ -3,8 +3,8 @@
 import type { PowerCut } from '../../../core/result/result.ts';
 import type { RunSpecification } from '../../../core/runner/specification.ts';
 import type { HostCommand } from '../../../core/simulator/host/control/control.ts';
-import { IsolatedDisks } from '../disk/isolated-disks.ts';
-import type { IsolatedNetwork } from '../machine/isolated-network.ts';
+import { IsolatedDisks } from '../../machine/disk/isolated-disks.ts';
+import type { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
 
 export class HostDisks {
   readonly powerCuts: PowerCut[] = [];

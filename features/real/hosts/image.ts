@@ -6,8 +6,8 @@ import {
   type FileTree,
   parseProgramHeader,
 } from '../../../core/simulator/host/disk/image.ts';
+import { isReadOnly, ROOT_ID } from '../../machine/namespaces/sandbox.ts';
 import { SANDBOX_PATHS } from '../agent/protocol.ts';
-import { isReadOnly, ROOT_ID } from '../machine/sandbox.ts';
 import type { RealPlugin } from '../plugins.ts';
 
 /**

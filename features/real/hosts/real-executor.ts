@@ -13,8 +13,8 @@ import type {
 } from '../../../core/simulator/kernel/executor.ts';
 import { unitFiles } from '../../../core/timeline/actions/systemd-units.ts';
 import { takeWindowResult } from '../../../core/workers/outside-executor.ts';
-import { IsolatedNetwork } from '../machine/isolated-network.ts';
-import { copyLogs } from '../machine/kept-logs.ts';
+import { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
+import { copyLogs } from '../../machine/tools/kept-logs.ts';
 import { DaemonStates } from './daemons.ts';
 import { HostDisks } from './host-disks.ts';
 import { buildRealImage } from './image.ts';

@@ -34,6 +34,10 @@ import type { KindAndData } from '../../../core/simulator/kernel/events.ts';
 import { Lane } from '../../../core/simulator/kernel/lane.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import { STOP_COMMAND, SUBJECT_PREFIX } from '../../../core/timeline/workloads/operations.ts';
+import type { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
+import type { Mounts } from '../../machine/namespaces/sandbox.ts';
+import { HostNetwork } from '../../machine/network/host-network.ts';
+import { EPHEMERAL_PORTS_SCRIPT } from '../../machine/network/scripts.ts';
 import type { LogLines } from '../agent/protocol.ts';
 import {
   type AgentReport,
@@ -42,10 +46,6 @@ import {
   SANDBOX_PATHS,
 } from '../agent/protocol.ts';
 import { Disks } from '../machine/disks.ts';
-import type { IsolatedNetwork } from '../machine/isolated-network.ts';
-import type { Mounts } from '../machine/sandbox.ts';
-import { HostNetwork } from '../network/host-network.ts';
-import { EPHEMERAL_PORTS_SCRIPT } from '../network/scripts.ts';
 import type { RealPlugin } from '../plugins.ts';
 import { AgentConnection } from './agent-link.ts';
 import { complaintsIn, LastErrors } from './complaints.ts';
@@ -136,7 +136,7 @@ export class RealHost {
         isolation,
         plan.name,
         disks,
-        this.network.cluster.disk.capacityBytes,
+        context.spec.cluster.disk.capacityBytes,
       );
 
     const agent: AgentConnection = new AgentConnection(isolation, plan.name, mounts, (report) => {

@@ -6,8 +6,8 @@
 import { statfsSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { HostCommand } from '../../../core/simulator/host/control/control.ts';
-import type { IsolatedNetwork } from './isolated-network.ts';
-import { makeRoot } from './sandbox.ts';
+import type { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
+import { makeRoot } from '../../machine/namespaces/sandbox.ts';
 
 /** A folder outside the disks, for the logs from which the states of daemons are read. `spare` in `lib.sh` uses it. */
 const SPARED_LOGS = '/var/spared-logs';

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { pluralize } from '../../../report/text/units.ts';
-import { createDirectoryOnce } from './cache.ts';
+import { createDirectoryOnce } from '../../machine/tools/cache.ts';
 
 const REPORT_EVERY_SECONDS = 30;
 

@@ -7,17 +7,17 @@ import { globSync } from 'tinyglobby';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
+import { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
+import type { Mounts } from '../../machine/namespaces/sandbox.ts';
+import { cacheDirectory } from '../../machine/tools/cache.ts';
+import { missingSandboxTools, missingSoftware } from '../../machine/tools/programs.ts';
 import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import type { RealPlugin } from '../plugins.ts';
 import { versionsOf } from '../releases.ts';
-import { cacheDirectory } from './cache.ts';
 import { type InstallStep, runInstallSteps } from './install-steps.ts';
-import { IsolatedNetwork } from './isolated-network.ts';
 import { findJdks, type Jdk } from './jdk.ts';
 import { chooseJdk, describeMissingJdk, type Missing } from './jdk-choice.ts';
 import { fetchJars } from './maven.ts';
-import { missingSandboxTools, missingSoftware } from './programs.ts';
-import type { Mounts } from './sandbox.ts';
 import { type CachedSoftware, softwareOf } from './software.ts';
 
 /** Plain data, so that it can be sent to the thread of a run. */

@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
-import { findProgram } from './programs.ts';
+import { findProgram } from '../../machine/tools/programs.ts';
 
 /** Where Linux distributions and the packages of vendors put their JDKs. */
 const SYSTEM_DIRECTORIES = ['/usr/lib/jvm', '/usr/lib64/jvm', '/usr/java'];

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Software } from '../../../core/plugin/real.ts';
-import { waitForExitError } from './exit-error.ts';
+import { waitForExitError } from '../../machine/tools/exit-error.ts';
 import { optionalLibrariesIn, pomOf } from './pom.ts';
 
 const COPY_JARS = 'org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies';

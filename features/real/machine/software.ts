@@ -1,7 +1,7 @@
 /** The folders of jars that a set of plugins needs, and where the cache keeps them. */
 
 import type { RealDefinition, Software } from '../../../core/plugin/real.ts';
-import { cacheDirectory } from './cache.ts';
+import { cacheDirectory } from '../../machine/tools/cache.ts';
 
 export interface CachedSoftware extends Software {
   readonly name: string;

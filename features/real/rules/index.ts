@@ -2,10 +2,8 @@
 
 import { losslessPowerCut } from './lossless-power-cut.ts';
 import { unreportedProgram } from './unreported-program.ts';
-import { unsupportedDiskCall } from './unsupported-disk-call.ts';
 
 export const REAL_RULES = [
   losslessPowerCut,
   unreportedProgram,
-  unsupportedDiskCall,
 ];

@@ -3,7 +3,7 @@
 import { createServer, type ServerResponse } from 'node:http';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../../../core/base/errors/table.ts';
-import { listenOnLoopback } from '../listen.ts';
+import { listenOnLoopback } from '../../machine/network/loopback.ts';
 import { checkAccess, createToken } from './guard.ts';
 import { ControlRoutes, jsonResponse, type RouteContext, type RouteResponse } from './routes.ts';
 import { WrongStep } from './step-request.ts';

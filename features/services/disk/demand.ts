@@ -1,10 +1,14 @@
 /** Decides whether a run needs isolated disks, so that a scenario with only kills and partitions runs without FUSE. */
 
 import type { Selector } from '../../../core/plugin/matchers/selector.ts';
+import {
+  faultStepsOf,
+  losesUnsyncedData,
+  POWER_FAULTS,
+} from '../../../core/scenario/fault-steps.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import { faultStepsOf, losesUnsyncedData, POWER_FAULTS } from '../../real/disk/demand.ts';
 
 const DISK_FAULTS = [...POWER_FAULTS, 'disk'];
 

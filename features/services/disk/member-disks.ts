@@ -13,8 +13,8 @@ import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { DEFAULT_FSYNC_US } from '../../../core/scenario/validate/sections.ts';
 import type { DiskCommand } from '../../../core/simulator/host/outside/real-disk.ts';
 import type { FileTear } from '../../../core/simulator/host/records/torn-writes.ts';
-import { IsolatedDisks, type RootSpawner } from '../../real/disk/isolated-disks.ts';
-import { remedyFor } from '../network/requirements.ts';
+import { IsolatedDisks, type RootSpawner } from '../../machine/disk/isolated-disks.ts';
+import { remedyFor } from '../../machine/namespaces/requirements.ts';
 import type { ProcessPacer } from '../pace.ts';
 
 export interface MemberPowerCut extends PowerCut {

@@ -3,8 +3,8 @@
 import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { withoutTraps } from '../../../core/workers/traps.ts';
+import type { UsedPaths } from '../../machine/keeper/protocol.ts';
 import { findSparedFiles, type SparedFiles } from '../image/layer-files.ts';
-import type { UsedPaths } from '../keeper/protocol.ts';
 import type { MemberStates } from '../member-states.ts';
 import type { StartedCommands } from '../started-commands.ts';
 import { findOutsideFiles, type OutsideFile } from './outside-files.ts';

@@ -11,9 +11,9 @@ import { dirname, join, resolve } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { unique } from '../../../core/base/util/lists.ts';
 import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
+import { entriesOf, statusOf } from '../../machine/images/root-paths.ts';
+import type { Launch, UsedPaths } from '../../machine/keeper/protocol.ts';
 import { isHarmlessFile } from '../image/layer-files.ts';
-import { entriesOf, statusOf } from '../image/root-paths.ts';
-import type { Launch, UsedPaths } from '../keeper/protocol.ts';
 import type { MemberLaunch } from '../started-commands.ts';
 
 const LOG_NAME = /\.(log|out|err)$/;

@@ -11,9 +11,9 @@ import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { withoutTraps } from '../../../core/workers/traps.ts';
 import { CACHE_DIRECTORY_MODE } from '../../../core/workers/user-cache.ts';
-import { cacheDirectory } from '../../real/machine/cache.ts';
-import { statusOf } from '../image/root-paths.ts';
-import type { Launch } from '../keeper/protocol.ts';
+import { statusOf } from '../../machine/images/root-paths.ts';
+import type { Launch } from '../../machine/keeper/protocol.ts';
+import { cacheDirectory } from '../../machine/tools/cache.ts';
 import type { MemberStates } from '../member-states.ts';
 import type { StartedCommands } from '../started-commands.ts';
 import {

@@ -11,11 +11,11 @@ import type { ProgramImage } from '../../../core/result/result.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { type ImageProgram, imagePrograms } from '../../../core/scenario/real-members.ts';
 import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
-import { searchPath } from '../../real/machine/programs.ts';
-import { MOUNT_OVERLAY, NEW_NAMESPACES } from '../keeper/containers.ts';
+import { type Image, type LoadOptions, loadImage } from '../../machine/images/store.ts';
+import { MOUNT_OVERLAY, NEW_NAMESPACES } from '../../machine/keeper/containers.ts';
+import { searchPath } from '../../machine/tools/programs.ts';
 import { textsWithPlaceholders } from '../placeholders.ts';
 import { HostedImage } from './container.ts';
-import { type Image, type LoadOptions, loadImage } from './store.ts';
 import { readDotenv } from './variable-files.ts';
 
 export class ClusterImages {

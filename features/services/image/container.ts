@@ -10,12 +10,12 @@ import {
   type VolumePlan,
 } from '../../../core/plugin/declarations/programs.ts';
 import type { ImageProgram } from '../../../core/scenario/real-members.ts';
-import { findProgram, searchPath } from '../../real/machine/programs.ts';
-import type { Container, Mount } from '../keeper/protocol.ts';
-import { kernelNameOf } from '../network/namespaces.ts';
-import { resolveInRoot, statusOf } from './root-paths.ts';
-import type { Image } from './store.ts';
-import { type ContainerUser, chooseUser } from './user.ts';
+import { resolveInRoot, statusOf } from '../../machine/images/root-paths.ts';
+import type { Image } from '../../machine/images/store.ts';
+import { type ContainerUser, chooseUser } from '../../machine/images/user.ts';
+import type { Container, Mount } from '../../machine/keeper/protocol.ts';
+import { kernelNameOf } from '../../machine/namespaces/host-namespaces.ts';
+import { findProgram, searchPath } from '../../machine/tools/programs.ts';
 import type { Variables } from './variable-files.ts';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';

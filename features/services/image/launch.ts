@@ -5,7 +5,7 @@ import { containerLayers, startSettings } from '../../../core/plugin/declaration
 import type { ImageProgram } from '../../../core/scenario/real-members.ts';
 import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
 import { withoutRemovedVariables } from '../../../core/simulator/host/process/start-changes.ts';
-import type { Launch } from '../keeper/protocol.ts';
+import type { Launch } from '../../machine/keeper/protocol.ts';
 import { launchOf, type Member, placeholderFiller, withTypedVariables } from '../member.ts';
 import type { HostedImage } from './container.ts';
 import { readDotenv, readEnvFiles, type Variables } from './variable-files.ts';

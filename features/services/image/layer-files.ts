@@ -4,10 +4,10 @@
  */
 
 import { join, posix } from 'node:path';
-import { WRITTEN_FILES } from '../keeper/containers.ts';
-import type { Container } from '../keeper/protocol.ts';
+import { entriesOf, statusOf } from '../../machine/images/root-paths.ts';
+import { WRITTEN_FILES } from '../../machine/keeper/containers.ts';
+import type { Container } from '../../machine/keeper/protocol.ts';
 import type { MemberLaunch } from '../started-commands.ts';
-import { entriesOf, statusOf } from './root-paths.ts';
 
 /** Locks, pid files, and the caches of Python and the JVM. A service that loses them loses no data. */
 export function isHarmlessFile(path: string): boolean {

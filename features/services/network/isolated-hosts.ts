@@ -1,21 +1,23 @@
 /**
  * The default network of real processes: each host has a real network, which follows the links, power and ports of the
  * simulated one. A simulated host passes its link, power and address commands to the outside lane, and
- * `features/real/network` applies them, as it does for real runs. Each host's keeper runs inside the host's namespaces,
+ * `features/machine/network` applies them, as it does for Apache's software. Each host's keeper runs inside the host's namespaces,
  * opens the sockets that join the two networks, and hands them to the gateway.
  */
 
 import type { Socket } from 'node:net';
 import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
 import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
-import type { IsolatedDisks } from '../../real/disk/isolated-disks.ts';
-import { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
-import type { TcpEndpoint } from '../../real/network/firewall.ts';
-import type { KeeperLink } from '../keeper-link.ts';
-import { type HostContext, IsolatedHost } from './isolated-host.ts';
+import type { IsolatedDisks } from '../../machine/disk/isolated-disks.ts';
+import type { KeeperLink } from '../../machine/keeper/link.ts';
+import { type HostContext, IsolatedHost } from '../../machine/namespaces/isolated-host.ts';
+import { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
+import { checkAccess, checkTools, withRemedy } from '../../machine/namespaces/requirements.ts';
+import type { TcpEndpoint } from '../../machine/network/firewall.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
-import { checkAccess, checkTools, withRemedy } from './requirements.ts';
 
 /** The simulated sshd does not speak the real protocol, so its port stays free. */
 const SSH_PORT = 22;
@@ -34,7 +36,7 @@ export class IsolatedHosts implements ProcessNetwork {
     try {
       const isolation = await IsolatedNetwork.open();
       network = new IsolatedHosts(context, isolation);
-      await checkAccess(isolation, context.cluster);
+      await checkAccess(isolation, projectDirectoriesOf(context.cluster));
       network.disks = await context.openDisks((command, stdio) => isolation.enter(command, stdio));
       await network.onEachHost((host) => host.powerOn());
       return network;
@@ -50,12 +52,16 @@ export class IsolatedHosts implements ProcessNetwork {
   ) {
     const { cluster, gateway, startKeeper } = context;
     let boots = 0;
+    const openDisks = () => this.disks;
     const hostContext: HostContext = {
       cluster,
       isolation,
       startKeeper,
       nextBoot: () => ++boots,
-      disks: () => this.disks,
+      projectDirectories: projectDirectoriesOf(cluster),
+      get disks() {
+        return openDisks();
+      },
       onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
     };
 
@@ -156,4 +162,8 @@ export class IsolatedHosts implements ProcessNetwork {
     await Promise.allSettled(actions);
     await Promise.all(actions);
   }
+}
+
+function projectDirectoriesOf(cluster: ClusterModel): string[] {
+  return commandPrograms(cluster).map(({ command }) => command.cwd);
 }

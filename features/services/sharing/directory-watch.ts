@@ -4,6 +4,7 @@ import { existsSync, type FSWatcher, watch } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isInside } from '../../../core/base/util/paths.ts';
 import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
+import { statusOf } from '../../machine/images/root-paths.ts';
 import {
   hasLogName,
   isOwnOutput,
@@ -11,7 +12,6 @@ import {
   mayHoldData,
   projectDirectories,
 } from '../disk/outside-files.ts';
-import { statusOf } from '../image/root-paths.ts';
 
 /** Per working directory. Each takes one of the user's inotify watches, of which there may be only 8,192. */
 const MAX_ENTRIES = 5_000;

@@ -1,9 +1,9 @@
 /** Measures what the active runs use together, by sampling Quorate and its descendants in `/proc`. */
 
 import { constants, lstatSync, readdirSync, readlinkSync, statSync } from 'node:fs';
+import { statusOf } from '../../machine/images/root-paths.ts';
+import { readProc } from '../../machine/keeper/process-tree.ts';
 import { isOwnOutput } from '../disk/outside-files.ts';
-import { statusOf } from '../image/root-paths.ts';
-import { readProc } from '../keeper/process-tree.ts';
 
 export interface Usage {
   /** The mean over the run. */

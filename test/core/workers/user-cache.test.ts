@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { evictBytecode } from '../../../core/workers/bytecode-eviction.ts';
 import { type CacheUser, userCacheDirectory } from '../../../core/workers/user-cache.ts';
-import { createDirectoryOnce } from '../../../features/real/machine/cache.ts';
+import { createDirectoryOnce } from '../../../features/machine/tools/cache.ts';
 import { folderWith } from '../../features/import/support.ts';
 
 describe('the cache directory', () => {

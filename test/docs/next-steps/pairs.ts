@@ -14,7 +14,7 @@ import {
   shell,
 } from '../../core/scenario/options/case.ts';
 import { type Needs, type SubjectName, setUp } from '../../core/scenario/options/subjects.ts';
-import { lacksDisks } from '../../features/real/disk/support.ts';
+import { lacksDisks } from '../../features/machine/disk/support.ts';
 import { play } from '../../support/play.ts';
 
 interface Pair {

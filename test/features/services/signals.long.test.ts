@@ -14,7 +14,7 @@ import { globSync } from 'tinyglobby';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { start } from '../../support/cli.ts';
 import '../../support/seed.ts';
-import { lacksDisks } from '../real/disk/support.ts';
+import { lacksDisks } from '../machine/disk/support.ts';
 import { dockerFiles, type Entry, imageProject, tarOf } from './image/support.ts';
 
 const MAIN = resolve('dist/cli/main.js');

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { lacksDisks } from '../real/disk/support.ts';
+import { lacksDisks } from '../machine/disk/support.ts';
 import { dockerFiles, imageProject, tarOf } from './image/support.ts';
 import { IDLE, ONE, UNISOLATED } from './support.ts';
 

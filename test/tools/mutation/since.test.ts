@@ -108,7 +108,7 @@ test('tests are ranked by imports, names, changes and directories', () => {
 });
 
 test.each([
-  ['features/services/keeper/a.ts', '', true],
+  ['features/machine/keeper/a.ts', '', true],
   ['cli/a.ts', 'process.kill(pid);', true],
   ['cli/a.ts', "import {\n  rmSync,\n} from 'node:fs';", true],
   ['cli/a.ts', "import { readFileSync } from 'node:fs';", false],

@@ -7,12 +7,13 @@
 const UNSAFE_PATHS = [
   'core/base/output/',
   'features/import/live/',
+  'features/machine/keeper/',
+  'features/machine/namespaces/',
+  'features/machine/network/',
+  'features/machine/tools/',
   'features/real/agent/',
   'features/real/hosts/',
   'features/real/machine/',
-  'features/real/network/',
-  'features/serve/listen.ts',
-  'features/services/keeper/',
   'features/services/network/',
 ];
 const CONTROLS_PROCESSES = /from 'node:child_process'|(?<![.\w])process\.kill\(/;

@@ -10,7 +10,7 @@ import { afterAll, test } from 'vitest';
 import type { Exploration } from '../../../../features/explore/exploration.ts';
 import { combineShardExplorations } from '../../../../features/explore/merge.ts';
 import { start } from '../../../support/cli.ts';
-import { lacksDisks } from '../../real/disk/support.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-real-search-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -12,9 +12,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { readProc } from '../../../../features/services/keeper/process-tree.ts';
+import { readProc } from '../../../../features/machine/keeper/process-tree.ts';
 import { start } from '../../../support/cli.ts';
-import { lacksDisks } from '../../real/disk/support.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 import { IDLE, ONE } from '../support.ts';
 
 const PATIENTLY = { timeout: 60_000 };

@@ -8,7 +8,7 @@ import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts'
 import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
 import { quorate } from '../../../support/cli.ts';
 import { play } from '../../../support/play.ts';
-import { lacksDisks } from '../../real/disk/support.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 import { IDLE, TWO } from '../support.ts';
 
 const inData = (script: string) => ({ command: `cd \${{ data }} && ${script}` });

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import { MemberDisks } from '../../../../features/services/disk/member-disks.ts';
 import type { ProcessPacer } from '../../../../features/services/pace.ts';
-import { lacksDisks, spawnAsRoot } from '../../real/disk/support.ts';
+import { lacksDisks, spawnAsRoot } from '../../machine/disk/support.ts';
 
 test.skipIf(lacksDisks)(
   'an fsync that begins while the host is switched off saves nothing',

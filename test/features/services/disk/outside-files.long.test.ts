@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { play } from '../../../support/play.ts';
-import { lacksDisks } from '../../real/disk/support.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 import { IDLE, TWO } from '../support.ts';
 
 const POWER_OFF = { fault: 'power-off', host: 's1' };

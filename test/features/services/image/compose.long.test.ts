@@ -4,7 +4,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { start } from '../../../support/cli.ts';
-import { lacksDisks } from '../../real/disk/support.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 import { missing } from '../../serve/clients/missing.ts';
 import { buildImage, imageProject, PROJECTS } from './support.ts';
 

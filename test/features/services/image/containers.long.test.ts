@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { start } from '../../../support/cli.ts';
 import { tempProject } from '../../../support/temp-project.ts';
-import { lacksDisks } from '../../real/disk/support.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 import { missing } from '../../serve/clients/missing.ts';
 import { buildImage, configOf, dockerFiles, imageProject, tarOf } from './support.ts';
 

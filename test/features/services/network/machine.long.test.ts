@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
-import { readProc } from '../../../../features/services/keeper/process-tree.ts';
-import { delayError, withRemedy } from '../../../../features/services/network/requirements.ts';
+import { readProc } from '../../../../features/machine/keeper/process-tree.ts';
+import { delayError, withRemedy } from '../../../../features/machine/namespaces/requirements.ts';
 import { start } from '../../../support/cli.ts';
 
 const PATIENTLY = { timeout: 60_000 };
