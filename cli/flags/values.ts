@@ -5,7 +5,7 @@ import { SIZE_LIMITS } from '../../core/base/errors/limits.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { GivenLimit } from '../../features/assess/comparison/policy.ts';
 import { readDuration, throwBadChoice, throwInvalidValue } from '../../features/config/values.ts';
-import { MAX_PORT } from '../../features/serve/endpoints.ts';
+import { MAX_PORT } from '../../features/live/gateway/endpoints.ts';
 import type { PortMap } from '../../features/serve/forwarding.ts';
 import type { PortOptions } from '../../features/serve/ports.ts';
 import type { JunitFormat, Shard } from '../../report/reporter.ts';

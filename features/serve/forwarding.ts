@@ -7,9 +7,9 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { isLoopback } from '../../core/runner/specification.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
+import type { Endpoint, Neighbour, PortForward } from '../live/gateway/endpoints.ts';
+import { MAX_PORT } from '../live/gateway/endpoints.ts';
 import { LOOPBACK } from '../machine/network/loopback.ts';
-import type { Endpoint, Neighbour, PortForward } from './endpoints.ts';
-import { MAX_PORT } from './endpoints.ts';
 
 /** Maps a simulated port to a local port. 0 picks a free local port. */
 export type PortMap = Readonly<Record<number, number>>;

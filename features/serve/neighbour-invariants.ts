@@ -10,7 +10,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { eventKind, rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { isLoopback } from '../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { Neighbour, PortForward } from './endpoints.ts';
+import type { Neighbour, PortForward } from '../live/gateway/endpoints.ts';
 import type { PortPlan } from './ports.ts';
 
 export type DisabledInvariant = ScenarioModel['without'][number];

@@ -6,7 +6,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { servedRole } from '../../core/plugin/loading/served-role.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
-import type { Neighbour, PortForward } from './endpoints.ts';
+import type { Neighbour, PortForward } from '../live/gateway/endpoints.ts';
 import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';
 import { planTlsPorts, type ServedTls, type UserStores } from './tls/served-tls.ts';
 

@@ -10,7 +10,6 @@ import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, toPlainError } from '../../core/base/errors/plain-error.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
-import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
 import type {
   ExternalPeers,
   LiveConnection,
@@ -24,13 +23,17 @@ import { buildFingerprint, packageVersion } from '../../core/scenario/version.ts
 import { CLIENT_STAND_IN, standInName } from '../../core/simulator/host/outside/stand-ins.ts';
 import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
 import { saveBytecode } from '../../core/workers/compiled.ts';
-import { traceLines } from '../../report/trace-lines.ts';
-import { runScenario } from '../run/run.ts';
-import { type Endpoints, type HostEndpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
-import { Gateway } from './gateway.ts';
-import type { PortPlan } from './ports.ts';
-import { inputSourceId, inputsForReplay } from './read-recording.ts';
-import { RealTimeClock } from './real-time.ts';
+import { createQueries, type Queries } from '../live/control/controlled-run.ts';
+import {
+  type Endpoints,
+  type HostEndpoints,
+  isSamePort,
+  type WebEndpoint,
+} from '../live/gateway/endpoints.ts';
+import { Gateway } from '../live/gateway/gateway.ts';
+import type { TlsPort } from '../live/gateway/tls-port.ts';
+import { RealTimeClock } from '../live/real-time-clock.ts';
+import { inputSourceId, inputsForReplay } from '../live/recording/read-recording.ts';
 import {
   outsideInput,
   RECORDING_FORMAT,
@@ -38,8 +41,9 @@ import {
   Recorder,
   type RecordingEnd,
   type RecordingHeader,
-} from './recording.ts';
-import type { TlsPort } from './tls/served-tls.ts';
+} from '../live/recording/recording.ts';
+import { runScenario } from '../run/run.ts';
+import type { PortPlan } from './ports.ts';
 
 export interface ServeTask extends PortPlan {
   /** The cluster and its timeline, which is paced by the wall clock. With an empty timeline, the run awaits steps. */
@@ -56,9 +60,6 @@ export interface ServeTask extends PortPlan {
 
 /** A task that only preloads this module. */
 export type PreloadTask = 'only load';
-
-/** The queries that the main thread can send. */
-export type Queries = ReturnType<typeof createQueries>;
 
 export type ServeCall =
   | { readonly ask: 'step'; readonly step: Step }
@@ -316,27 +317,4 @@ class ServedWorker {
   private post(message: ServeMessage): void {
     this.task.port.postMessage(message);
   }
-}
-
-function createQueries(api: ServedRunApi, scenario: ScenarioModel, clock: RealTimeClock) {
-  const { inspector } = api;
-  return {
-    hosts: () => inspector.hosts(),
-    /** The chain of causes from the last change of a host (default: any) back to a step. */
-    why: (host: string | undefined) => inspector.why(host),
-    lastEvents: (host: string | undefined, count: number) => inspector.lastEvents(host, count),
-    /** The state needed to validate a step, and the prompts of the terminals. */
-    place(): PauseState {
-      const place = api.place();
-      // The timeline's clock stops at its last event, so use the wall clock if that is later.
-      return { ...place, timeMs: Math.max(place.timeMs, clock.wall() / 1_000) };
-    },
-    /** Trace lines in the format of `--trace`, starting with event number `from`. */
-    trace(from: number): { lines: readonly string[]; next: number } {
-      const { before, records } = api.tail();
-      const wanted = records.slice(Math.max(0, from - before));
-      const lines = traceLines(scenario, wanted, new Map(api.programs));
-      return { lines, next: before + records.length };
-    },
-  };
 }

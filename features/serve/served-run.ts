@@ -10,9 +10,10 @@ import type { ExternalPeers, StepAnswer } from '../../core/runner/modes/served-c
 import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
 import { conclude } from '../../core/runner/verdict/verdict.ts';
 import type { Step } from '../../core/scenario/model.ts';
+import type { ControlledRun, Queries } from '../live/control/controlled-run.ts';
+import type { Endpoints, WebEndpoint } from '../live/gateway/endpoints.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';
-import type { Endpoints, WebEndpoint } from './endpoints.ts';
-import type { MainMessage, Queries, ServeCall, ServeMessage, ServeTask } from './serve-worker.ts';
+import type { MainMessage, ServeCall, ServeMessage, ServeTask } from './serve-worker.ts';
 import { ServingThread } from './serving-thread.ts';
 import { removeGeneratedFiles, type ServedTls } from './tls/served-tls.ts';
 import { judgeServed, judgeTimeline } from './verdict.ts';
@@ -29,7 +30,7 @@ interface PendingCall {
   readonly reject: (error: Error) => void;
 }
 
-export class ServedRun {
+export class ServedRun implements ControlledRun {
   /** Resolves when every server of the start stage accepts connections. */
   readonly ready: Promise<Endpoints>;
   /** The result. Resolves when the run ends by itself, through {@link stop} or with a failure. */

@@ -3,8 +3,8 @@
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
 import { withoutTraps } from '../../core/workers/traps.ts';
+import type { RealTimeClock } from '../live/real-time-clock.ts';
 import { cgroupThrottledUs } from '../run/pool/machine-resources.ts';
-import type { RealTimeClock } from '../serve/real-time.ts';
 import { StallMeter } from './stalls/meter.ts';
 import { ThrottleMeter } from './stalls/throttling.ts';
 

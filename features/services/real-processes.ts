@@ -16,14 +16,14 @@ import {
   type StartRequest,
   standInName,
 } from '../../core/simulator/host/outside/stand-ins.ts';
+import { Gateway } from '../live/gateway/gateway.ts';
+import { RealTimeClock } from '../live/real-time-clock.ts';
+import { standInInput } from '../live/recording/recording.ts';
 import type { IsolatedDisks, RootSpawner } from '../machine/disk/isolated-disks.ts';
 import { requireDiskSupport } from '../machine/disk/requirements.ts';
 import { KeeperLink, type KeeperSpawner } from '../machine/keeper/link.ts';
 import type { KeeperEvent, KeeperRequest, Launch, UsedPaths } from '../machine/keeper/protocol.ts';
 import { LOOPBACK } from '../machine/network/loopback.ts';
-import { Gateway } from '../serve/gateway.ts';
-import { RealTimeClock } from '../serve/real-time.ts';
-import { standInInput } from '../serve/recording.ts';
 import { MemberDisks } from './disk/member-disks.ts';
 import { inheritedEnvironment } from './environment.ts';
 import type { ClusterImages } from './image/cluster-images.ts';

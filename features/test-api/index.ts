@@ -20,7 +20,7 @@ export type {
 } from '../../core/result/call-log.ts';
 export type { Failure } from '../../core/result/failure.ts';
 export type { ScenarioResult } from '../../core/result/result.ts';
-export { WrongStep } from '../serve/control/step-request.ts';
+export { WrongStep } from '../live/control/step-request.ts';
 export type { CallQuery } from './calls.ts';
 export { type PlayOptions, play, playAll } from './play.ts';
 export { WrongScenario } from './problems.ts';

@@ -14,12 +14,13 @@ import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { plainFormat } from '../../report/text/style.ts';
 import { prepareWidths } from '../../report/text/width.ts';
 import type { TraceLine } from '../../report/trace-lines.ts';
+import { StepQueue, type StepTarget } from '../live/control/step-queue.ts';
 import {
   messageWithHint,
   readSentStep,
   SENT_FILE_NAME,
   WrongStep,
-} from '../serve/control/step-request.ts';
+} from '../live/control/step-request.ts';
 import {
   addressesByHost,
   connectString,
@@ -27,10 +28,10 @@ import {
   type Endpoints,
   urlsByDaemon,
   type WebUrls,
-} from '../serve/endpoints.ts';
+} from '../live/gateway/endpoints.ts';
 import { addressesByHostPort } from '../serve/forwarding.ts';
 import type { DisabledInvariant } from '../serve/neighbour-invariants.ts';
-import { StepQueue, type StepTarget } from '../serve/step-queue.ts';
+import type { ServedRun } from '../serve/served-run.ts';
 import { UnexpectedResult } from './run.ts';
 import { formatSessionId } from './session-id.ts';
 
@@ -49,6 +50,7 @@ export type PlainStep = Readonly<Record<string, unknown>>;
 export type Hosts = string | readonly string[];
 
 export interface ServedClusterOptions extends StepTarget {
+  readonly served: ServedRun;
   readonly endpoints: Endpoints;
   readonly sources: ReadonlyMap<string, string>;
   readonly seed: number;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { makeProgram } from '../../cli/program.ts';
-import { HELP } from '../../features/serve/control/help.ts';
+import { HELP } from '../../features/live/control/help.ts';
 import { ServedCluster } from '../../features/test-api/index.ts';
 
 const PAGE = readFileSync('docs/reference/serve.md', 'utf8');

@@ -71,6 +71,7 @@ export const WAITING = [
   'features/explore/real/',
   'features/interactive/terminal',
   'features/real/agent-shell',
+  'features/live/',
   'features/machine/disk/',
   'features/machine/keeper/',
   'features/real/isolation',

@@ -8,8 +8,8 @@ import {
   loadServedScenario,
   type ServedScenario,
 } from '../../../features/interactive/load-served.ts';
-import { type ControlServer, startControlServer } from '../../../features/serve/control/server.ts';
-import type { Endpoints } from '../../../features/serve/endpoints.ts';
+import { type ControlServer, startControlServer } from '../../../features/live/control/server.ts';
+import type { Endpoints } from '../../../features/live/gateway/endpoints.ts';
 import type { PortMap } from '../../../features/serve/forwarding.ts';
 import {
   type DisabledInvariant,

@@ -11,7 +11,7 @@ import {
   type Endpoints,
   urlsByDaemon,
   type WebEndpoint,
-} from '../../../features/serve/endpoints.ts';
+} from '../../../features/live/gateway/endpoints.ts';
 import { addressesByHostPort } from '../../../features/serve/forwarding.ts';
 import type { DisabledInvariant } from '../../../features/serve/neighbour-invariants.ts';
 import type { ServedTls } from '../../../features/serve/tls/served-tls.ts';

@@ -2,7 +2,7 @@
 
 import { AttachedSession } from '../../../features/interactive/shell/attached-session.ts';
 import { ControlClient } from '../../../features/interactive/shell/control-client.ts';
-import type { ShellState } from '../../../features/serve/control/routes.ts';
+import type { ShellState } from '../../../features/live/control/routes.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { type Style, styleForStream } from '../../../report/text/style.ts';
 import { throwConflict } from '../../flags/conflict.ts';

@@ -4,13 +4,13 @@
  */
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { listenOnLoopback } from '../../../features/machine/network/loopback.ts';
 import {
   createToken,
   isOwnHost,
   isOwnOrigin,
   matchesToken,
-} from '../../../features/serve/control/guard.ts';
+} from '../../../features/live/control/guard.ts';
+import { listenOnLoopback } from '../../../features/machine/network/loopback.ts';
 import type { LiveUpdate } from '../../../report/web/embedded.ts';
 
 const HEADERS = {

@@ -9,7 +9,7 @@ import type { PauseState } from '../../../core/runner/modes/interactive-client.t
 import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { formatTimestamp } from '../../../report/text/units.ts';
-import type { ShellState } from '../../serve/control/routes.ts';
+import type { ShellState } from '../../live/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';

@@ -11,7 +11,7 @@ import type {
   InteractiveRequest,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
-import type { ShellState } from '../../serve/control/routes.ts';
+import type { ShellState } from '../../live/control/routes.ts';
 import { InputError, TYPED_FILE_NAME, type TypedStepData } from './plain-step.ts';
 
 interface ErrorResponse {

@@ -5,23 +5,10 @@ import { dirname } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { RoleDefinition, RoleTls } from '../../../core/plugin/declarations/role.ts';
+import type { TlsIdentity } from '../../live/gateway/tls-port.ts';
+import { TLS_VERSIONS, type TlsPort } from '../../live/gateway/tls-port.ts';
 import { SessionCertificates, writePrivatePemFiles } from './session-certificates.ts';
-import { readKeyStore, readTrustStore, type TlsIdentity } from './user-store.ts';
-
-const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const;
-type TlsVersion = (typeof VERSIONS)[number];
-
-export interface TlsPort {
-  readonly host: string;
-  readonly port: number;
-  /** The port also accepts plaintext clients. */
-  readonly isShared: boolean;
-  readonly clientAuth: RoleTls['clientAuth'];
-  readonly versions: readonly [min: TlsVersion, max: TlsVersion];
-  readonly identity: TlsIdentity;
-  /** The CAs that are trusted for client certificates, in PEM. */
-  readonly ca: readonly string[];
-}
+import { readKeyStore, readTrustStore } from './user-store.ts';
 
 export interface ServedTls {
   readonly ports: readonly TlsPort[];
@@ -118,7 +105,7 @@ function certificatesOf(
 }
 
 function portsOf({ host, tls }: TlsServer, certificates: Certificates): TlsPort[] {
-  const enabled = VERSIONS.filter((version) => tls.protocols.includes(version));
+  const enabled = TLS_VERSIONS.filter((version) => tls.protocols.includes(version));
   const versions = [enabled[0] ?? 'TLSv1.2', enabled.at(-1) ?? 'TLSv1.2'] as const;
   const settings = { host: host.name, clientAuth: tls.clientAuth, versions, ...certificates };
   return tls.ports.map((port) => ({ ...port, ...settings }));

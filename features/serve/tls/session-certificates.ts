@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { type Certificate, writeCertificate } from '../../../core/zookeeper/tls/certificate.ts';
 import { pemOf } from '../../../core/zookeeper/tls/key-store.ts';
-import type { TlsIdentity } from './user-store.ts';
+import type { TlsIdentity } from '../../live/gateway/tls-port.ts';
 
 const DAY_MS = 86_400_000;
 const VALID_DAYS = 30;

@@ -1,26 +1,14 @@
 /** Reads a user's key store or trust store. Detects the format (PEM, PKCS#12 or JKS) from the content. */
 
 import { readFileSync } from 'node:fs';
-import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { createSecureContext } from 'node:tls';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { pemOf } from '../../../core/zookeeper/tls/key-store.ts';
+import { secureContextOptions, type TlsIdentity } from '../../live/gateway/tls-port.ts';
 import { isJks, readJks } from './jks.ts';
 import { readPkcs12Certificates } from './pkcs12.ts';
 import { UnusableStore } from './unusable-store.ts';
-
-/** A key and its certificates, for Node's `createSecureContext`. */
-export interface TlsIdentity {
-  readonly key?: string;
-  readonly cert?: string;
-  /** A PKCS#12 file, base64-encoded. */
-  readonly pfx?: string;
-  readonly passphrase?: string;
-}
-
-export function secureContextOptions({ pfx, ...textOptions }: TlsIdentity): SecureContextOptions {
-  return pfx === undefined ? textOptions : { ...textOptions, pfx: Buffer.from(pfx, 'base64') };
-}
 
 const PEM = /-----BEGIN /;
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;

@@ -3,9 +3,9 @@
 import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type { Gateway } from '../../live/gateway/gateway.ts';
 import type { IsolatedDisks, RootSpawner } from '../../machine/disk/isolated-disks.ts';
 import type { KeeperLink, KeeperSpawner } from '../../machine/keeper/link.ts';
-import type { Gateway } from '../../serve/gateway.ts';
 import type { ProcessPacer } from '../pace.ts';
 
 export interface ProcessNetwork {

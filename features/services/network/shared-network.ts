@@ -1,12 +1,12 @@
 /** `network: { isolated: false }`: all real processes share this machine's loopback interface, and one keeper. */
 
 import { checkTempDirectory } from '../../../core/workers/temp-directory.ts';
+import { connectString } from '../../live/gateway/endpoints.ts';
 import type { IsolatedDisks } from '../../machine/disk/isolated-disks.ts';
 import type { KeeperSpawner } from '../../machine/keeper/link.ts';
 import { asOwnUser } from '../../machine/namespaces/host-namespaces.ts';
 import { spawnDetached } from '../../machine/namespaces/isolated-network.ts';
 import { LOOPBACK } from '../../machine/network/loopback.ts';
-import { connectString } from '../../serve/endpoints.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
 
 export async function openSharedNetwork(context: NetworkContext): Promise<ProcessNetwork> {

@@ -10,7 +10,7 @@
  */
 
 import type { Hold } from '../../../core/result/wall-clock.ts';
-import { MAX_WAIT_MS, type RealTimeClock } from '../../serve/real-time.ts';
+import { MAX_WAIT_MS, type RealTimeClock } from '../../live/real-time-clock.ts';
 
 // Saved before the simulation replaces the global timers.
 const realSetInterval = setInterval;

@@ -3,7 +3,7 @@
  * 100 ms, so no timer is late enough to show it, and the run's clock has no lag. The members are only slower.
  */
 
-import type { RealTimeClock } from '../../serve/real-time.ts';
+import type { RealTimeClock } from '../../live/real-time-clock.ts';
 import type { Stall } from './meter.ts';
 
 /** Spans several periods of a quota. */

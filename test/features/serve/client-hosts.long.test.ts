@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { readRecording } from '../../../features/live/recording/read-recording.ts';
 import { runScenario } from '../../../features/run/run.ts';
-import { readRecording } from '../../../features/serve/read-recording.ts';
 import { type ServedCluster, serve } from '../../../features/test-api/index.ts';
 import { RawClient } from '../../support/raw-client.ts';
 

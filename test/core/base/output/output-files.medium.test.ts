@@ -31,7 +31,7 @@ import {
   writeOutput,
 } from '../../../../core/base/output/outputs.ts';
 import { ImportInput } from '../../../../features/import/input.ts';
-import { RECORDING_FORMAT, Recorder } from '../../../../features/serve/recording.ts';
+import { RECORDING_FORMAT, Recorder } from '../../../../features/live/recording/recording.ts';
 import { PROJECT } from '../../../cli/output/writers.ts';
 import { quorate } from '../../../support/cli.ts';
 import { NO_POSIX } from '../../../support/system.ts';

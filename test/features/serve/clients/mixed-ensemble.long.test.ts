@@ -1,7 +1,7 @@
 /** A simulated server as a member of an ensemble of real Apache servers. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { readRecording } from '../../../../features/serve/read-recording.ts';
+import { readRecording } from '../../../../features/live/recording/read-recording.ts';
 import type { TraceLine } from '../../../../report/trace-lines.ts';
 import { RawClient } from '../../../support/raw-client.ts';
 import { INLINE, play } from '../../../support/ways.ts';

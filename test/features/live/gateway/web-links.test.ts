@@ -2,8 +2,11 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
-import { createAuthorityMapper, LinkRewriter } from '../../../features/serve/web-links.ts';
+import type { HostPlan } from '../../../../core/plugin/cluster-plan.ts';
+import {
+  createAuthorityMapper,
+  LinkRewriter,
+} from '../../../../features/live/gateway/web-links.ts';
 
 const HOSTS: readonly HostPlan[] = [
   { name: 'm1', address: '192.168.0.2', index: 1, conf: {}, roles: [] },

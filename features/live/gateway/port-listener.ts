@@ -1,7 +1,7 @@
 /** A local TCP port that forwards to a port of a simulated host. It listens only while the simulated port does. */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import { LOOPBACK, listenOnLoopback } from '../machine/network/loopback.ts';
+import { LOOPBACK, listenOnLoopback } from '../../machine/network/loopback.ts';
 import type { Endpoint, PortForward } from './endpoints.ts';
 
 /** Delay before the next attempt, if another program took the port while it was closed. */

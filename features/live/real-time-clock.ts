@@ -25,7 +25,7 @@
 import type { WallClock } from '../../core/result/wall-clock.ts';
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
-import type { ExternalInput } from './recording.ts';
+import type { ExternalInput } from './recording/recording.ts';
 
 // Saved before the simulation replaces the global clock and timers.
 const now = performance.now.bind(performance);

@@ -5,9 +5,9 @@
 
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
-import type { Machine } from '../../../core/simulator/host/machine.ts';
-import { trapCommonNodeApis } from '../../../core/workers/forbidden-calls.ts';
-import { PortListener } from '../../../features/serve/port-listener.ts';
+import type { Machine } from '../../../../core/simulator/host/machine.ts';
+import { trapCommonNodeApis } from '../../../../core/workers/forbidden-calls.ts';
+import { PortListener } from '../../../../features/live/gateway/port-listener.ts';
 
 const NOBODY = 65_534;
 const realSetImmediate = setImmediate;

@@ -5,10 +5,10 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { collectPluginNames, type PluginNames } from '../../../core/plugin/loading/plugin-names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
-import { addressesByHost, type Endpoint, urlsByDaemon } from '../endpoints.ts';
-import { StepQueue, type StepTarget } from '../step-queue.ts';
+import { addressesByHost, type Endpoint, urlsByDaemon } from '../gateway/endpoints.ts';
 import { readBody } from './body.ts';
 import { HELP } from './help.ts';
+import { StepQueue, type StepTarget } from './step-queue.ts';
 import { readSentStep } from './step-request.ts';
 
 export interface RouteContext extends StepTarget {

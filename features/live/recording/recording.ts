@@ -8,15 +8,19 @@
  */
 
 import { appendFileSync, closeSync, openSync } from 'node:fs';
-import type { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import { forgetChecksum, recordChecksum } from '../../core/base/output/checksums.ts';
-import { writeOutput } from '../../core/base/output/outputs.ts';
-import { isStream, unwritableError, withWriteErrors } from '../../core/base/output/write-file.ts';
-import type { NeighbourPlan } from '../../core/runner/specification.ts';
-import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { OutsideInput } from '../../core/simulator/host/outside/outside.ts';
-import type { StandInInput } from '../../core/simulator/host/outside/stand-ins.ts';
-import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
+import type { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { forgetChecksum, recordChecksum } from '../../../core/base/output/checksums.ts';
+import { writeOutput } from '../../../core/base/output/outputs.ts';
+import {
+  isStream,
+  unwritableError,
+  withWriteErrors,
+} from '../../../core/base/output/write-file.ts';
+import type { NeighbourPlan } from '../../../core/runner/specification.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { OutsideInput } from '../../../core/simulator/host/outside/outside.ts';
+import type { StandInInput } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
 import { withRelativePlugins } from './recorded-plugins.ts';
 import { stringifyTagged } from './tagged-json.ts';
 

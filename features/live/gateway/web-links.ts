@@ -4,7 +4,7 @@
  * Everything else streams through unchanged.
  */
 
-import { type HostPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
+import { type HostPlan, isNamed } from '../../../core/plugin/cluster-plan.ts';
 import type { Endpoint } from './endpoints.ts';
 
 /** Maps `m2:8088` to `127.0.0.1:40123`. Returns undefined if no local port forwards to that address. */

@@ -7,8 +7,8 @@ import type { Socket } from 'node:net';
 import { createServer, type Server, type TLSSocket } from 'node:tls';
 import { encodeMessage, HANDSHAKE, type TlsMessage } from '../../../core/zookeeper/tls/messages.ts';
 import { PKIX_NO_PATH, PKIX_NOT_VALID } from '../../../core/zookeeper/tls/trust.ts';
-import type { TlsPort } from './served-tls.ts';
-import { secureContextOptions } from './user-store.ts';
+import type { TlsPort } from './tls-port.ts';
+import { secureContextOptions } from './tls-port.ts';
 
 export interface TlsTerminatorHandlers {
   /** Called when a client has connected. `first` must reach the server ahead of the client's own data. */

@@ -3,12 +3,12 @@
  * model needs a step here.
  */
 
-import { isRecord } from '../../core/base/util/records.ts';
-import type { ClusterModel, SavedFinding } from '../../core/scenario/cluster-model.ts';
-import { isSpan } from '../../core/scenario/fingerprint/inputs.ts';
-import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
-import { FINDING_BY_FORMAT } from '../../core/scenario/saved-finding.ts';
-import { withStoredSubject } from '../../core/scenario/step-title.ts';
+import { isRecord } from '../../../core/base/util/records.ts';
+import type { ClusterModel, SavedFinding } from '../../../core/scenario/cluster-model.ts';
+import { isSpan } from '../../../core/scenario/fingerprint/inputs.ts';
+import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
+import { FINDING_BY_FORMAT } from '../../../core/scenario/saved-finding.ts';
+import { withStoredSubject } from '../../../core/scenario/step-title.ts';
 import type { RecordingHeader } from './recording.ts';
 
 type RecordedScenario = ScenarioModel & { readonly silencedNotes?: readonly string[] };

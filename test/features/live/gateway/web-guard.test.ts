@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { WebGuard } from '../../../features/serve/web-guard.ts';
+import { WebGuard } from '../../../../features/live/gateway/web-guard.ts';
 
 const guard = () => new WebGuard((name) => name === 'm1');
 const request = (headers: string) => Buffer.from(`PUT /a HTTP/1.1\r\n${headers}\r\n\r\nbody`);

@@ -12,7 +12,7 @@ async function inOwnProcess(name: 'privileged' | 'in-use'): Promise<unknown> {
   const program = [
     '--import',
     './tools/build/strip-types.mjs',
-    'test/features/serve/door-cases.ts',
+    'test/features/live/gateway/door-cases.ts',
     name,
   ];
   const { stdout } = await promisify(execFile)(process.execPath, program);

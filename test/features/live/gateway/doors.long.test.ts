@@ -2,10 +2,10 @@
 
 import { type Socket, connect as tcp } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import type { OutsideInput } from '../../../core/simulator/host/outside/outside.ts';
-import { Gateway } from '../../../features/serve/gateway.ts';
-import { serve } from '../../../features/test-api/index.ts';
-import { CLUSTER } from '../../support/serve.ts';
+import type { OutsideInput } from '../../../../core/simulator/host/outside/outside.ts';
+import { Gateway } from '../../../../features/live/gateway/gateway.ts';
+import { serve } from '../../../../features/test-api/index.ts';
+import { CLUSTER } from '../../../support/serve.ts';
 
 /** What becomes of a connection: `open`, or why it could not be made. */
 function knock(address: string): Promise<string> {

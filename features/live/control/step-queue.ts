@@ -1,13 +1,13 @@
 /** Validates submitted steps against the run's current state, and starts them in order of arrival. */
 
-import type { Registry } from '../../core/plugin/loading/registry.ts';
-import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
-import type { ClusterModel, Step } from '../../core/scenario/model.ts';
-import type { StandaloneStepContext } from '../../core/scenario/validate/standalone-step.ts';
-import type { ServedRun } from './served-run.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
+import type { ClusterModel, Step } from '../../../core/scenario/model.ts';
+import type { StandaloneStepContext } from '../../../core/scenario/validate/standalone-step.ts';
+import type { ControlledRun } from './controlled-run.ts';
 
 export interface StepTarget {
-  readonly served: ServedRun;
+  readonly served: ControlledRun;
   readonly cluster: ClusterModel;
   readonly registry: Registry;
 }

@@ -6,15 +6,15 @@
  * neighbours (real programs to which simulated hosts connect) follow.
  */
 
-import { describeFileError } from '../../core/base/errors/file-reason.ts';
-import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import { readText } from '../../core/base/input/text.ts';
-import { registerInputFile } from '../../core/base/output/inputs.ts';
-import type { ExternalPeers } from '../../core/runner/modes/served-controller.ts';
-import type { NeighbourPlan } from '../../core/runner/specification.ts';
-import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { buildFingerprint } from '../../core/scenario/version.ts';
-import { inputToMessage } from './real-time.ts';
+import { describeFileError } from '../../../core/base/errors/file-reason.ts';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { readText } from '../../../core/base/input/text.ts';
+import { registerInputFile } from '../../../core/base/output/inputs.ts';
+import type { ExternalPeers } from '../../../core/runner/modes/served-controller.ts';
+import type { NeighbourPlan } from '../../../core/runner/specification.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { buildFingerprint } from '../../../core/scenario/version.ts';
+import { inputToMessage } from '../real-time-clock.ts';
 import { withResolvedPlugins } from './recorded-plugins.ts';
 import {
   RECORDING_FORMAT,

@@ -7,19 +7,19 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
-import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
-import type { Endpoint } from '../../../features/serve/endpoints.ts';
-import { readRecording } from '../../../features/serve/read-recording.ts';
-import type { ServeRequest } from '../../../features/serve/served-run.ts';
-import { ServedRun } from '../../../features/serve/served-run.ts';
-import { quorate } from '../../support/cli.ts';
-import { RawClient } from '../../support/raw-client.ts';
-import { scratchDirectory } from '../../support/scratch.ts';
-import { INLINE, play, type Way, waysOf } from '../../support/ways.ts';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import type { ScenarioModel, Step } from '../../../../core/scenario/model.ts';
+import type { Endpoint } from '../../../../features/live/gateway/endpoints.ts';
+import { readRecording } from '../../../../features/live/recording/read-recording.ts';
+import type { ServeRequest } from '../../../../features/serve/served-run.ts';
+import { ServedRun } from '../../../../features/serve/served-run.ts';
+import { quorate } from '../../../support/cli.ts';
+import { RawClient } from '../../../support/raw-client.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
+import { INLINE, play, type Way, waysOf } from '../../../support/ways.ts';
 
 const CLUSTER = fileURLToPath(
-  new URL('../../../clusters/zk-ensemble/cluster.yaml', import.meta.url),
+  new URL('../../../../clusters/zk-ensemble/cluster.yaml', import.meta.url),
 );
 const folder = scratchDirectory();
 const open: ServedRun[] = [];

@@ -10,17 +10,18 @@
 
 import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { type HostPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
-import type { RoleServing } from '../../core/plugin/declarations/role.ts';
-import type { WebPort } from '../../core/runner/modes/served-controller.ts';
-import type { ConnectionInput } from '../../core/simulator/host/outside/external-connections.ts';
-import type { OutsideGateway } from '../../core/simulator/host/outside/outside.ts';
-import type { DiskCommand } from '../../core/simulator/host/outside/real-disk.ts';
-import type { NetworkCommand } from '../../core/simulator/host/outside/real-network.ts';
+import { type HostPlan, isNamed } from '../../../core/plugin/cluster-plan.ts';
+import type { RoleServing } from '../../../core/plugin/declarations/role.ts';
+import type { WebPort } from '../../../core/runner/modes/served-controller.ts';
+import type { ConnectionInput } from '../../../core/simulator/host/outside/external-connections.ts';
+import type { OutsideGateway } from '../../../core/simulator/host/outside/outside.ts';
+import type { DiskCommand } from '../../../core/simulator/host/outside/real-disk.ts';
+import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
 import type {
   ProcessRequest,
   StandInGateway,
-} from '../../core/simulator/host/outside/stand-ins.ts';
+} from '../../../core/simulator/host/outside/stand-ins.ts';
+import { type ExternalInput, outsideInput, standInInput } from '../recording/recording.ts';
 import {
   type Endpoint,
   isSamePort,
@@ -29,9 +30,8 @@ import {
   type WebEndpoint,
 } from './endpoints.ts';
 import { PortListener } from './port-listener.ts';
-import { type ExternalInput, outsideInput, standInInput } from './recording.ts';
-import type { TlsPort } from './tls/served-tls.ts';
-import { TlsTerminator } from './tls/tls-terminator.ts';
+import type { TlsPort } from './tls-port.ts';
+import { TlsTerminator } from './tls-terminator.ts';
 import { FORBIDDEN_RESPONSE, WebGuard } from './web-guard.ts';
 import { createAuthorityMapper, LinkRewriter } from './web-links.ts';
 

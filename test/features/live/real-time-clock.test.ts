@@ -1,7 +1,7 @@
 /** The clock of a served run, and the timestamps that it assigns to external inputs. */
 
 import { expect, test } from 'vitest';
-import { RealTimeClock } from '../../../features/serve/real-time.ts';
+import { RealTimeClock } from '../../../features/live/real-time-clock.ts';
 
 /** A clock by which it is 10 s, while the hosts have got no further than to their event at 1 ms. */
 function lagging(): RealTimeClock {

@@ -2,10 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import { relativeReference } from '../../core/base/util/paths.ts';
-import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
-import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { relativeReference } from '../../../core/base/util/paths.ts';
+import { BUILT_IN_PLUGINS } from '../../../core/plugin/loading/reserved.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
 
 const ROOT_DOTS_OR_DRIVE = /^(\.{0,2}|\w:)$/;
 const GENERIC_ENTRY_POINT = /^((src|dist|lib)\/)?index\.\w+$/;

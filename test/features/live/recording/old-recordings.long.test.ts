@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { serve } from '../../../features/test-api/index.ts';
-import { quorate } from '../../support/cli.ts';
+import { serve } from '../../../../features/test-api/index.ts';
+import { quorate } from '../../../support/cli.ts';
 
 test.each([
   ['zookeeper-0.1.jsonl', 19],
