@@ -15,7 +15,7 @@ const LAYERS = [
   ['core/runner'],
   ['report'],
   ['features/run'],
-  ['features/config', 'features/import', 'features/real', 'features/serve', 'features/why'],
+  ['features/config', 'features/import', 'features/apache', 'features/serve', 'features/why'],
   ['features/services', 'features/trials'],
   ['features/changes'],
   ['features/assess', 'features/explore', 'features/rehearse', 'features/interactive'],

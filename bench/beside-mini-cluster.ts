@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findJdks } from '../features/real/machine/jdk.ts';
+import { findJdks } from '../features/apache/install/jdk.ts';
 import type { TimesBeside } from './beside-turmoil.ts';
 import { CLI, SOURCES } from './places.ts';
 import { fileOf } from './play.ts';

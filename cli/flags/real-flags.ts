@@ -1,7 +1,7 @@
 /** The flags of runs on the real software, which `run` and `compare` share. */
 
 import type { Versions } from '../../core/plugin/declarations/releases.ts';
-import type { PrepareOptions } from '../../features/real/prepare.ts';
+import type { PrepareOptions } from '../../features/apache/prepare.ts';
 
 export interface RealFlags {
   /** The extra time allowed in runs on the real software, in microseconds. */

@@ -5,7 +5,7 @@ import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { loadRealPluginsFor } from '../real/plugins.ts';
+import { loadRealPluginsFor } from '../apache/plugins.ts';
 import { compareCommands } from './commands.ts';
 import { diffLines } from './diff-lines.ts';
 import { createOutputMask } from './mask.ts';

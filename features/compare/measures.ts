@@ -4,9 +4,9 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { describeMeasure } from '../../core/plugin/matchers/measurement.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { collectChecks } from '../../core/timeline/assertions/check-needs.ts';
-import { loadRealPluginsFor } from '../real/plugins.ts';
-import { findMeasureSpec } from '../real/slack.ts';
-import { flattenChecks, SupportChecker } from '../real/unsupported.ts';
+import { loadRealPluginsFor } from '../apache/plugins.ts';
+import { findMeasureSpec } from '../apache/slack.ts';
+import { flattenChecks, SupportChecker } from '../apache/support/unsupported.ts';
 import {
   type ComparedOutcome,
   type Duration,

@@ -15,8 +15,8 @@ import { describeDamage } from '../../core/scenario/schema/published.ts';
 import { describeJsonError } from '../../core/stdlib/formats/syntax-errors.ts';
 import { JAVA_PRODUCT, javaReleaseOf } from '../../core/stdlib/java/version.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import { withDisks } from '../real/disks-on-demand.ts';
-import type { LeftOutCheck } from '../real/left-out.ts';
+import { withDisks } from '../apache/disks-on-demand.ts';
+import type { LeftOutCheck } from '../apache/support/left-out.ts';
 import type { HighLoad } from './load.ts';
 import type { ComparedOutcome } from './outcome.ts';
 import {

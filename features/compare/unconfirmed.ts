@@ -4,7 +4,7 @@ import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../core/scenario/model.ts';
 import type { Titled } from '../../core/scenario/step-parts.ts';
-import { writtenText } from '../real/left-out.ts';
+import { writtenText } from '../apache/support/left-out.ts';
 
 /** A check that the real run may not have made. */
 export interface UnconfirmedCheck {

@@ -3,6 +3,7 @@
 import { expect } from 'vitest';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { findPlayablePart } from '../../features/apache/prepare.ts';
 import { aspectsOf } from '../../features/compare/aspects.ts';
 import { compareRuns } from '../../features/compare/compare.ts';
 import type { OutcomeDifference } from '../../features/compare/outcome.ts';
@@ -13,7 +14,6 @@ import {
   savedOutcomePath,
   withDisksAsSaved,
 } from '../../features/compare/saved.ts';
-import { findPlayablePart } from '../../features/real/prepare.ts';
 import { play } from '../support/ways.ts';
 import { KNOWN_DIFFERENCES } from './known-differences.ts';
 

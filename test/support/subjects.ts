@@ -15,7 +15,7 @@ const OTHER_SOURCES: Readonly<Record<string, readonly string[]>> = {
   'plugins/bad-values': ['plugins'],
   'plugins/keys': ['plugins'],
   'plugins/operator-commands': ['plugins'],
-  real: ['features/real'],
+  real: ['features/apache', 'features/compare'],
   tools: ['tools', '.ci', '.github'],
   wording: ['tools/scramble'],
 };

@@ -24,7 +24,7 @@ const ENTRIES = [
   'core/workers/host-thread.ts',
   'features/run/host-factory.ts',
   'features/serve/serve-worker.ts',
-  'features/real/run.ts',
+  'features/apache/run.ts',
   'features/services/run.ts',
   'core/plugin/index.ts',
   'core/plugin/zookeeper.ts',
@@ -117,7 +117,7 @@ await loader.write({ file: join(folder, LOADER), format: 'cjs', strict: true, co
 // Real hosts run standalone files: the agent, and the scripts in each plugin's real/ folder.
 // The keeper of real processes and the file server of isolated disks are standalone too.
 const standalones = [
-  'features/real/agent',
+  'features/apache/agent',
   'features/machine/keeper',
   'features/machine/disk/server',
 ];

@@ -1,7 +1,7 @@
 /** What the docs say about the real software: what real hosts support, and the compared scenarios. */
 
-import { loggedEventFields } from '../../features/real/hosts/daemons.ts';
-import { loadRealPlugins } from '../../features/real/plugins.ts';
+import { loggedEventFields } from '../../features/apache/hosts/daemons.ts';
+import { loadRealPlugins } from '../../features/apache/plugins.ts';
 import { differsInResult, KNOWN_DIFFERENCES } from '../../test/real/known-differences.ts';
 import { code, filledIn, mergeRows, table } from './markdown.ts';
 import { supportTables } from './real-support.ts';

@@ -4,8 +4,8 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { RealTreatment } from '../../core/plugin/real.ts';
-import type { RealPlugin } from '../../features/real/plugins.ts';
-import { SupportChecker } from '../../features/real/unsupported.ts';
+import type { RealPlugin } from '../../features/apache/plugins.ts';
+import { SupportChecker } from '../../features/apache/support/unsupported.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
 import { code, mergeRows, table } from './markdown.ts';
 

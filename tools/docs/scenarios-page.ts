@@ -3,7 +3,7 @@
 import { isPlan, planComparison } from '../../cli/commands/compare/plan.ts';
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { findPlayablePart } from '../../features/real/prepare.ts';
+import { findPlayablePart } from '../../features/apache/prepare.ts';
 import { RunPool } from '../../features/run/pool/run-pool.ts';
 import { findFirstTry } from '../../test/real/first-tries.ts';
 import { differsInResult, KNOWN_DIFFERENCES } from '../../test/real/known-differences.ts';

@@ -17,8 +17,8 @@ import { isPlan, planComparison } from '../../cli/commands/compare/plan.ts';
 import { CommandOutput } from '../../cli/output/command-output.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { prepareRealRuns } from '../../features/apache/prepare.ts';
 import { findSavedOutcome } from '../../features/compare/saved.ts';
-import { prepareRealRuns } from '../../features/real/prepare.ts';
 import { RunPool } from '../../features/run/pool/run-pool.ts';
 import { filedUnder, productOf, type Release } from '../../test/real/release-outcomes.ts';
 

@@ -18,8 +18,8 @@ import { CommandOutput } from '../../cli/output/command-output.ts';
 import { fingerprint } from '../../core/scenario/fingerprint/fingerprint.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { prepareRealRuns } from '../../features/apache/prepare.ts';
 import { findSavedOutcome } from '../../features/compare/saved.ts';
-import { prepareRealRuns } from '../../features/real/prepare.ts';
 import { RunPool } from '../../features/run/pool/run-pool.ts';
 import { addFirstTry, findFirstTry } from '../../test/real/first-tries.ts';
 

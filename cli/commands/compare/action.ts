@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { type PrepareOptions, prepareRealRuns } from '../../../features/apache/prepare.ts';
 import { checkOutcomePath } from '../../../features/compare/saved.ts';
 import {
   type FormerCluster,
@@ -10,7 +11,6 @@ import {
 } from '../../../features/compare/upgrade/legacy-clusters.ts';
 import type { LoadOptions } from '../../../features/import/load-project.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
-import { type PrepareOptions, prepareRealRuns } from '../../../features/real/prepare.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';

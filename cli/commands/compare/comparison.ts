@@ -12,6 +12,11 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import { allSteps, type ScenarioModel } from '../../../core/scenario/model.ts';
 import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
+import { losslessPowerCuts } from '../../../features/apache/disks-on-demand.ts';
+import type { PlayablePart } from '../../../features/apache/prepare.ts';
+import { type RealOptions, realRunner } from '../../../features/apache/runner.ts';
+import { withSlack } from '../../../features/apache/slack.ts';
+import type { LeftOutCheck } from '../../../features/apache/support/left-out.ts';
 import { type Aspect, aspectsOf } from '../../../features/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../features/compare/compare.ts';
 import { measureLoad } from '../../../features/compare/load.ts';
@@ -44,11 +49,6 @@ import {
   uptimesAfter,
   withFixedUptime,
 } from '../../../features/compare/uptimes.ts';
-import { losslessPowerCuts } from '../../../features/real/disks-on-demand.ts';
-import type { LeftOutCheck } from '../../../features/real/left-out.ts';
-import type { PlayablePart } from '../../../features/real/prepare.ts';
-import { type RealOptions, realRunner } from '../../../features/real/runner.ts';
-import { withSlack } from '../../../features/real/slack.ts';
 import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { RealProgress } from './progress.ts';
 

@@ -6,6 +6,9 @@ import { withoutDefaultRestartTimes } from '../../../core/scenario/default-timin
 import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
+import { findPlayablePart } from '../../../features/apache/prepare.ts';
+import { findLackingCommands } from '../../../features/apache/support/lacking-commands.ts';
+import type { UnsupportedFeature } from '../../../features/apache/support/unsupported.ts';
 import { estimateRealMs } from '../../../features/compare/estimate.ts';
 import {
   findSavedOutcome,
@@ -13,9 +16,6 @@ import {
   withDisksAsSaved,
 } from '../../../features/compare/saved.ts';
 import { withFixedUptime } from '../../../features/compare/uptimes.ts';
-import { findLackingCommands } from '../../../features/real/lacking-commands.ts';
-import { findPlayablePart } from '../../../features/real/prepare.ts';
-import type { UnsupportedFeature } from '../../../features/real/unsupported.ts';
 import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import {
   brokenComparison,

@@ -3,7 +3,7 @@
 import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import { monitoredChecks } from '../../../core/scenario/monitors.ts';
 import { checksOf } from '../../../core/timeline/assertions/check-needs.ts';
-import { writtenText } from '../../real/left-out.ts';
+import { writtenText } from '../../apache/support/left-out.ts';
 import type { ComparedOutcome } from '../outcome.ts';
 import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from '../unconfirmed.ts';
 

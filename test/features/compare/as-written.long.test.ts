@@ -6,9 +6,9 @@ import type { ScenarioComparison } from '../../../cli/commands/compare/compariso
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { withSlack } from '../../../features/apache/slack.ts';
 import { outcomeOf } from '../../../features/compare/outcome.ts';
 import { saveOutcome } from '../../../features/compare/saved.ts';
-import { withSlack } from '../../../features/real/slack.ts';
 import { quorate } from '../../support/cli.ts';
 import { tempProject } from '../../support/temp-project.ts';
 import { play } from '../../support/ways.ts';

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { findPlayablePart } from '../../../features/apache/prepare.ts';
 import { outcomeOf } from '../../../features/compare/outcome.ts';
 import { type SavedOutcome, saveOutcome } from '../../../features/compare/saved.ts';
-import { findPlayablePart } from '../../../features/real/prepare.ts';
 import { quorate } from '../../support/cli.ts';
 import { play } from '../../support/ways.ts';
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { makeRegistry } from '../../../core/plugin/loading/registry.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { SupportChecker } from '../../../features/real/unsupported.ts';
+import { SupportChecker } from '../../../features/apache/support/unsupported.ts';
 import { play } from '../../support/play.ts';
 
 test.each([

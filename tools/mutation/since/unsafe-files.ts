@@ -11,9 +11,9 @@ const UNSAFE_PATHS = [
   'features/machine/namespaces/',
   'features/machine/network/',
   'features/machine/tools/',
-  'features/real/agent/',
-  'features/real/hosts/',
-  'features/real/machine/',
+  'features/apache/agent/',
+  'features/apache/hosts/',
+  'features/apache/install/',
   'features/services/network/',
 ];
 const CONTROLS_PROCESSES = /from 'node:child_process'|(?<![.\w])process\.kill\(/;
