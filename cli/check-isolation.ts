@@ -8,7 +8,10 @@ import type { Nemesis } from '../core/scenario/nemesis.ts';
 import { commandPrograms } from '../core/scenario/real-members.ts';
 import { findDiskObstacle } from '../features/machine/disk/requirements.ts';
 import { requireNetworkSupport } from '../features/machine/namespaces/requirements.ts';
-import { findStepThatNeedsDisks, stormsNeedDisks } from '../features/services/disk/demand.ts';
+import {
+  findStepThatNeedsDisks,
+  stormsNeedDisks,
+} from '../features/services/faults/disks-on-demand.ts';
 
 /** @param scenarios each must have real programs */
 export async function checkIsolationOfRuns(

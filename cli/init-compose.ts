@@ -4,10 +4,13 @@ import { relative, resolve } from 'node:path';
 import { Document, isMap, isSeq, parse, visit } from 'yaml';
 import { sh } from '../core/plugin/values/shell-words.ts';
 import { CLUSTER_FILE, type ImportProblems } from '../features/import/index.ts';
-import { type ConvertedProject, convertCompose } from '../features/services/compose/convert.ts';
-import { describeRemarks } from '../features/services/compose/remarks.ts';
-import { faultSteps, recoverySteps } from '../features/services/compose/scenarios.ts';
-import { hostNames } from '../features/services/compose/service.ts';
+import {
+  type ConvertedProject,
+  convertCompose,
+} from '../features/services/from-compose/convert.ts';
+import { describeRemarks } from '../features/services/from-compose/remarks.ts';
+import { faultSteps, recoverySteps } from '../features/services/from-compose/scenarios.ts';
+import { hostNames } from '../features/services/from-compose/service.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import type { Style } from '../report/text/style.ts';
 import {
@@ -19,7 +22,7 @@ import {
 } from './init-real-service.ts';
 import { type Replacement, relativeToCwd, templateFiles } from './scaffold.ts';
 
-export { runsHadoop } from '../features/services/compose/convert.ts';
+export { runsHadoop } from '../features/services/from-compose/convert.ts';
 
 const MAX_FLOW_LENGTH = 90;
 const WRITES_SCENARIO = 'writes.yaml';

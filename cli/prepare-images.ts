@@ -19,7 +19,9 @@ export async function prepareImages(
   const withImages = unique(clusters).filter((cluster) => imagePrograms(cluster).length > 0);
   if (withImages.length === 0) return [];
 
-  const { ClusterImages } = await import('../features/services/image/cluster-images.ts');
+  const { ClusterImages } = await import(
+    '../features/services/members/containers/cluster-images.ts'
+  );
   const problems: Problem[] = [];
   for (const cluster of withImages) {
     const images = new ClusterImages(cluster);

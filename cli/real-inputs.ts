@@ -3,7 +3,7 @@
 import type { LoadedFiles } from '../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import { commandPrograms } from '../core/scenario/real-members.ts';
-import type { RunInputs } from '../features/services/inputs.ts';
+import type { RunInputs } from '../features/services/inputs/inputs.ts';
 
 /** Has only the scenarios with real programs. */
 export type InputsByScenario = ReadonlyMap<ScenarioModel, RunInputs>;
@@ -15,7 +15,7 @@ export async function inputsOfRealRuns({
   const real = scenarios.filter(({ cluster }) => commandPrograms(cluster).length > 0);
   if (real.length === 0) return new Map();
 
-  const { findInputs, protectInputs } = await import('../features/services/inputs.ts');
+  const { findInputs, protectInputs } = await import('../features/services/inputs/inputs.ts');
   const inputs = new Map(real.map((scenario) => [scenario, findInputs(scenario)]));
   for (const ofScenario of inputs.values()) protectInputs(ofScenario);
   return inputs;

@@ -8,7 +8,7 @@ import { blankFailure } from '../../core/scenario/blank.ts';
 import { formatDefaultRestartTimes } from '../../core/scenario/default-timing.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
-import { stepsBeforeEarlyEnd } from '../services/early-end.ts';
+import { stepsBeforeEarlyEnd } from '../services/faults/early-end.ts';
 import type { Phase } from '../trials/facts.ts';
 import type { Harm } from '../trials/harm.ts';
 import {

@@ -10,18 +10,18 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { inputSourceId } from '../live/recording/read-recording.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
-import { withDisksOnDemand } from './disk/demand.ts';
-import type { MemberPowerCut } from './disk/member-disks.ts';
-import { scanNamedFiles } from './file-secrets.ts';
-import { ClusterImages } from './image/cluster-images.ts';
-import { findInputs } from './inputs.ts';
-import { KeptOutput } from './kept-output.ts';
-import { MemberStates } from './member-states.ts';
-import { maskedReport, outsideSecrets, withoutSecrets } from './output-secrets.ts';
-import { RealProcesses } from './real-processes.ts';
+import { withDisksOnDemand } from './faults/disks-on-demand.ts';
+import { findInputs } from './inputs/inputs.ts';
+import { ClusterImages } from './members/containers/cluster-images.ts';
+import type { MemberPowerCut } from './members/member-disks.ts';
+import { MemberStates } from './members/member-states.ts';
+import { RealProcesses } from './members/real-processes.ts';
+import { checkVersions } from './members/versions.ts';
 import { SERVICES_RULES } from './rules/index.ts';
+import { KeptOutput } from './run-folder/kept-output.ts';
+import { scanNamedFiles } from './secrets/file-secrets.ts';
+import { maskedReport, outsideSecrets, withoutSecrets } from './secrets/output-secrets.ts';
 import { servicesMode } from './services-mode.ts';
-import { checkVersions } from './versions.ts';
 
 interface RunnerSettings {
   readonly keepLogs?: string;

@@ -12,16 +12,16 @@ import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { RunObserver } from '../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
-import { observeIdleDiskFaults } from './disk/idle-faults.ts';
-import type { MemberDisks } from './disk/member-disks.ts';
-import { OutsideData } from './disk/outside-data.ts';
-import { earlyEndObserver } from './early-end.ts';
-import { failOnExitAtStart, observeUnusableClients, restartObserver } from './exits.ts';
-import type { KeptOutput } from './kept-output.ts';
-import { MemberExits } from './member-exits.ts';
-import type { MemberStates } from './member-states.ts';
-import type { RealProcesses } from './real-processes.ts';
+import { failOnExitAtStart, observeUnusableClients, restartObserver } from './exits/exits.ts';
+import { MemberExits } from './exits/member-exits.ts';
+import { earlyEndObserver } from './faults/early-end.ts';
+import { observeIdleDiskFaults } from './faults/idle-faults.ts';
+import type { MemberDisks } from './members/member-disks.ts';
+import type { MemberStates } from './members/member-states.ts';
+import type { RealProcesses } from './members/real-processes.ts';
+import { OutsideData } from './outside-data/outside-data.ts';
 import { SERVICES_RULES } from './rules/index.ts';
+import type { KeptOutput } from './run-folder/kept-output.ts';
 
 /** Long enough for a client that is about to give up to print why. */
 const COMMAND_GRACE_US = 5_000_000;

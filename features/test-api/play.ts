@@ -30,8 +30,8 @@ import { RunDeadline } from '../run/pool/deadline.ts';
 import { watchdogSeconds } from '../run/pool/thread-limits.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
-import { outsideSecrets } from '../services/output-secrets.ts';
 import { runWithCommands } from '../services/run.ts';
+import { outsideSecrets } from '../services/secrets/output-secrets.ts';
 import { type GivenPlugin, GivenPlugins } from './object-plugins.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
 import {

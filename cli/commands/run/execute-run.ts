@@ -20,7 +20,7 @@ import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TaskHooks } from '../../../features/run/pool/ordered-scheduler.ts';
 import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
-import { commandsRunner } from '../../../features/services/commands-runner.ts';
+import { commandsRunner } from '../../../features/services/runner.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import type { SignalHandler } from '../../signal-handler.ts';

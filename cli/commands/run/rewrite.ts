@@ -11,7 +11,7 @@ import { blankFailure } from '../../../core/scenario/blank.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { outsideSecrets } from '../../../features/services/output-secrets.ts';
+import { outsideSecrets } from '../../../features/services/secrets/output-secrets.ts';
 import { isDistinctive } from '../../../report/redaction/find-secrets.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';

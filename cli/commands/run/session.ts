@@ -119,7 +119,7 @@ async function completeKeptRun(
 ): Promise<ScenarioReport> {
   if (report.realProcesses?.logs === undefined) return report;
 
-  const { completeFolder } = await import('../../../features/services/folder/complete.ts');
+  const { completeFolder } = await import('../../../features/services/run-folder/complete.ts');
   const { scenario, seed, cut } = planned;
   return completeFolder({
     report,

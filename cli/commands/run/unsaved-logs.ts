@@ -1,7 +1,7 @@
 /** Scripts take the exit status 0 or 1 to mean that `--keep-logs` has saved every log and history. */
 
 import { unwritableError } from '../../../core/base/output/write-file.ts';
-import { KEPT_PATH } from '../../../features/services/folder/layout.ts';
+import { KEPT_PATH } from '../../../features/services/run-folder/layout.ts';
 import type { ReportedError, ScenarioReport } from '../../../report/reporter.ts';
 import { toReportedError } from '../../output/errors.ts';
 

@@ -6,7 +6,7 @@ import { formatListItem } from '../../../core/scenario/load/write-yaml.ts';
 import { FINDING_HEADING } from '../../../core/scenario/saved-finding.ts';
 import { wrapText } from '../../../report/document/terminal.ts';
 import { withoutControls } from '../../../report/text/clean.ts';
-import { formatImage } from '../../services/folder/reproduction.ts';
+import { formatImage } from '../../services/run-folder/reproduction.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
 import type { StormFinding } from '../exploration.ts';
 import { stormToScenario } from '../storm/scenario.ts';

@@ -10,7 +10,7 @@ import { compact, unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
-import { faultLines } from '../../services/folder/timeline.ts';
+import { faultLines } from '../../services/run-folder/timeline.ts';
 import { type Phase, violationsOfKind } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';

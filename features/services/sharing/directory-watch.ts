@@ -11,7 +11,7 @@ import {
   isToolEntry,
   mayHoldData,
   projectDirectories,
-} from '../disk/outside-files.ts';
+} from '../outside-data/outside-files.ts';
 
 /** Per working directory. Each takes one of the user's inotify watches, of which there may be only 8,192. */
 const MAX_ENTRIES = 5_000;

@@ -8,8 +8,8 @@ import { compact } from '../../../core/base/util/lists.ts';
 import { findPlaceholders } from '../../../core/plugin/values/placeholders.ts';
 import type { ClusterModel, ScenarioModel } from '../../../core/scenario/model.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
-import { findInputs } from '../inputs.ts';
-import { commandTexts, isCode, isSourceCode } from '../named-files.ts';
+import { findInputs } from '../inputs/inputs.ts';
+import { commandTexts, isCode, isSourceCode } from '../inputs/named-files.ts';
 
 /** These have something else act for them, outside the namespaces of the run. */
 const DELEGATING_TOOL =

@@ -3,7 +3,7 @@
 import { constants, lstatSync, readdirSync, readlinkSync, statSync } from 'node:fs';
 import { statusOf } from '../../machine/images/root-paths.ts';
 import { readProc } from '../../machine/keeper/process-tree.ts';
-import { isOwnOutput } from '../disk/outside-files.ts';
+import { isOwnOutput } from '../outside-data/outside-files.ts';
 
 export interface Usage {
   /** The mean over the run. */

@@ -1,7 +1,7 @@
 /** The exposures of faults: where could a stall have made a fault differ from the one in the timeline? */
 
 import type { Step } from '../../../core/scenario/model.ts';
-import type { FaultPeriod } from '../real-faults.ts';
+import type { FaultPeriod } from '../faults/real-faults.ts';
 import { around, clipped, type Exposure, justBefore, type Period } from './exposure.ts';
 import { checksOf, isFixedWait, type TimedSteps } from './step-times.ts';
 

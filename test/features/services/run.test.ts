@@ -3,7 +3,7 @@
 import { Server } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
-import { choosePorts } from '../../../features/services/member.ts';
+import { choosePorts } from '../../../features/services/members/member.ts';
 import { runWithCommands } from '../../../features/services/run.ts';
 import { stub } from '../../support/stub.ts';
 

@@ -14,7 +14,7 @@ const UNSAFE_PATHS = [
   'features/apache/agent/',
   'features/apache/hosts/',
   'features/apache/install/',
-  'features/services/network/',
+  'features/services/members/connections/',
 ];
 const CONTROLS_PROCESSES = /from 'node:child_process'|(?<![.\w])process\.kill\(/;
 const DELETES_FILES = /import \{[^}]*\b(rm|unlink)(Sync)?\b[^}]*\} from 'node:fs/;

@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { SizeBudget } from '../../../../features/machine/images/bad-image.ts';
 import { loadImage } from '../../../../features/machine/images/store.ts';
 import { chooseUser } from '../../../../features/machine/images/user.ts';
-import { signalNumber } from '../../../../features/services/image/container.ts';
+import { signalNumber } from '../../../../features/services/members/containers/container.ts';
 import {
   configOf,
   digestOf,
@@ -19,7 +19,7 @@ import {
   imageProject,
   ociFiles,
   tarOf,
-} from '../../services/image/support.ts';
+} from '../../services/members/containers/support.ts';
 
 const link = (name: string, linkname: string): Entry => ({ name, linkname, type: 'symlink' });
 const hardLink = (name: string, linkname: string): Entry => ({ name, linkname, type: 'link' });

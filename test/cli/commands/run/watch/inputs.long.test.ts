@@ -3,7 +3,10 @@
 import { renameSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { buildImage, imageProject } from '../../../../features/services/image/support.ts';
+import {
+  buildImage,
+  imageProject,
+} from '../../../../features/services/members/containers/support.ts';
 import { Watching } from './watching.ts';
 
 const IN_IMAGE = `

@@ -1,0 +1,212 @@
+/**
+ * Notices the members that cannot start or do not survive a restart, and the clients that cannot run.
+ *
+ * A member is a real process that runs as a role of a host. A client is one that a step or a workload starts.
+ */
+
+import { msg, type Text } from '../../../core/base/errors/message.ts';
+import { isWaivedEverywhere } from '../../../core/rules/waiver.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
+import type { Step } from '../../../core/scenario/model.ts';
+import { isPluginSpan } from '../../../core/scenario/plugin-span.ts';
+import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { CANNOT_RUN } from '../../../core/simulator/host/records/gaps.ts';
+import type { RecordOf, TraceRecord } from '../../../core/simulator/kernel/trace.ts';
+import { isAction } from '../../../core/timeline/assertions/step-order.ts';
+import type { FailureReason } from '../../../core/timeline/failure-draft.ts';
+import type { RunObserver } from '../../../core/timeline/observer.ts';
+import type { StepScope } from '../../../core/timeline/step-scope.ts';
+import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
+import { SHORT_WATCH_US } from '../../../core/timeline/watch/durations.ts';
+import { type MemberStates, processOf } from '../members/member-states.ts';
+import { memberExited } from '../rules/member-exited.ts';
+import { mayExpectExits } from './expected-exits.ts';
+import type { MemberExits } from './member-exits.ts';
+
+/** A member without `states` never says that it is ready, so it has started once it has survived this long. */
+const PROBATION_US = 2_000_000;
+
+/** Observes each client whose command the shell cannot find or execute. */
+export function observeUnusableClients({ timeline, scenario, view, observe }: TimelineRun): void {
+  const exitedMembers = new Set<string>();
+  timeline.on('node/quit', (record) => exitedMembers.add(processOf(record)));
+  timeline.on(EVENT_KIND.exited, (record) => {
+    const status = Number(record.data.code);
+    const isMember = exitedMembers.delete(processOf(record));
+    if (isMember || !CANNOT_RUN.includes(status)) return;
+
+    const program = commandPrograms(scenario.cluster).find(
+      ({ name }) => name === record.data.program,
+    );
+    if (!program) return;
+
+    const client = { program: program.name, host: view.hostOf(record.lane), status };
+    observe({ kind: 'client-cannot-run', ...client }, { title: 'command', at: program.command.at });
+  });
+}
+
+/** Extends the run's watch to the members that the timeline has restarted, and says what the run then waits for. */
+export function restartObserver(
+  timelineRun: TimelineRun,
+  members: MemberStates,
+  onWatch: RunOptions['onWatch'],
+): RunObserver {
+  return {
+    beforeRunEnd() {
+      const { runWatch, startedAt: setupEndUs } = timelineRun;
+      const { lastStartUs } = members;
+      const hasRestartedMember =
+        lastStartUs > setupEndUs && watchRestartedMembers(timelineRun, lastStartUs);
+      if (runWatch?.needsOvertime)
+        onWatch?.({ check: runWatch.unfinishedCheck?.title, hasRestartedMember });
+    },
+  };
+}
+
+/**
+ * Keeps the run going for `SHORT_WATCH_US` after the last member start, so that a crash soon after a restart is
+ * noticed. Returns whether that time lies ahead.
+ */
+function watchRestartedMembers(
+  { scenario, runWatch, timeline }: TimelineRun,
+  lastStartUs: number,
+): boolean {
+  if (!scenario.watchProfile?.hasShortWatch || isWaivedEverywhere(scenario, memberExited.code))
+    return false;
+
+  runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
+  return timeline.now < lastStartUs + SHORT_WATCH_US;
+}
+
+/**
+ * Fails the run if a member cannot start. The run would otherwise wait for a timeout, or pass without that member.
+ *
+ * A start has failed if the member exits during a plugin's setup step. A member without `states` is also watched
+ * afterwards: a crash counts if the shell could not run the command, or if it comes within `PROBATION_US` and before
+ * any other step has acted. A run that would end sooner is extended to the end of the probation.
+ *
+ * If a later check may expect the exit of a member without states, the failure waits until the run would otherwise
+ * pass, or a step fails.
+ */
+export function failOnExitAtStart(timelineRun: TimelineRun, exits: MemberExits): RunObserver {
+  const monitor = new StartMonitor(timelineRun, exits);
+
+  timelineRun.timeline.on(EVENT_KIND.state, (record) => monitor.onState(record));
+  timelineRun.timeline.on(EVENT_KIND.exited, (record) => monitor.onExit(record));
+  timelineRun.timeline.on('node/crashed', (record) => monitor.onCrash(record));
+
+  return {
+    onStepBegin: (step, scope) => monitor.onStepBegin(step, scope),
+    onStepFailure: () => monitor.failIfUnexpected(),
+    beforeRunEnd: () => monitor.awaitProbations(),
+  };
+}
+
+class StartMonitor {
+  /** When the probation of each process ends. */
+  private readonly probationEndsUs = new Map<string, number>();
+  private readonly postponed: { readonly exit: TraceRecord; readonly reason: FailureReason }[] = [];
+  /** The path of the current step if it is a plugin's setup step, and undefined during any other step. */
+  private startingStep: string | undefined;
+  private isInSetup = false;
+  private hasActed = false;
+
+  constructor(
+    private readonly timelineRun: TimelineRun,
+    private readonly exits: MemberExits,
+  ) {}
+
+  onStepBegin(step: Step, { setup, path }: StepScope): void {
+    this.isInSetup = Boolean(setup);
+    this.startingStep = setup && isPluginSpan(step.at) ? path : undefined;
+    this.hasActed ||= this.startingStep === undefined && isAction(step);
+  }
+
+  onState(record: RecordOf<typeof EVENT_KIND.state>): void {
+    const mayExit = isWaivedEverywhere(this.timelineRun.scenario, memberExited.code);
+    if (this.startingStep === undefined || mayExit) return;
+
+    const program = this.programNamed(record.data.role);
+    if (program && !program.states)
+      this.probationEndsUs.set(processOf(record), record.time + PROBATION_US);
+  }
+
+  onExit(record: RecordOf<typeof EVENT_KIND.exited>): void {
+    const { scenario, view } = this.timelineRun;
+    const program = this.programNamed(record.data.program);
+    if (!program || this.startingStep === undefined) return;
+
+    // Skip a workload's adapter, since the workload itself reports the adapter's exit and output.
+    const adapter = scenario.cluster.programs?.find(({ workload }) => workload)?.workload?.adapter;
+    if (program.name === adapter) return;
+
+    const { code } = record.data;
+    const message = msg`[member-exited-at-start] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(code)} before the timeline began`;
+    const hint = msg`[command-stays-in-foreground] The command must keep running in the foreground.`;
+    this.failOrPostpone(program, record, message, code === 0 ? hint : undefined);
+  }
+
+  onCrash(record: RecordOf<'node/crashed'>): void {
+    if (this.startingStep !== undefined || !this.isFailedStart(record)) return;
+
+    const { role, status } = record.data;
+    const { view } = this.timelineRun;
+    const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
+    this.failOrPostpone(this.programNamed(role)!, record, message);
+  }
+
+  private isFailedStart(crash: RecordOf<'node/crashed'>): boolean {
+    const { role, status } = crash.data;
+    // A converted Compose file starts its members in a stage of its own, to keep their order.
+    if (this.isInSetup && this.programNamed(role)?.command.image) return true;
+
+    const endUs = this.probationEndsUs.get(processOf(crash));
+    if (endUs === undefined) return false;
+    // After a step has acted, an exit may be the very reaction that the scenario tests.
+    const isOnProbation = !this.hasActed && crash.time <= endUs;
+    return isOnProbation || CANNOT_RUN.includes(Number(status));
+  }
+
+  async awaitProbations(): Promise<void> {
+    const { timeline, failure } = this.timelineRun;
+    const lastEndUs = Math.max(...this.probationEndsUs.values());
+    if (!failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
+
+    this.failIfUnexpected();
+  }
+
+  failIfUnexpected(): void {
+    const unexpected = this.postponed.find(({ exit }) => !this.exits.isExpected(exit));
+    if (unexpected && !this.timelineRun.failure) this.timelineRun.fail(unexpected.reason);
+  }
+
+  private failOrPostpone(
+    { command, states }: CommandProgram,
+    exit: TraceRecord,
+    message: Text,
+    hint?: Text,
+  ): void {
+    const isUserChosen = command.image && command.image.user === undefined;
+    const userHint = msg`[one-user-in-image] If it failed to change its user or a file's owner, set \`user\` to the user that runs the service: a container has only one here.`;
+    const reason = {
+      kind: 'expectation',
+      message,
+      at: command.at,
+      step: this.startingStep,
+      about: exit,
+      hint: hint ?? (isUserChosen ? userHint : undefined),
+    };
+
+    const hasRun = !CANNOT_RUN.includes(Number(exit.data.status ?? exit.data.code));
+    const mayBeExpected = hasRun && !states && mayExpectExits(this.timelineRun.scenario);
+    if (mayBeExpected) this.postponed.push({ exit, reason });
+    else this.timelineRun.fail(reason);
+  }
+
+  private programNamed(name: unknown): CommandProgram | undefined {
+    return commandPrograms(this.timelineRun.scenario.cluster).find(
+      (program) => program.name === name,
+    );
+  }
+}

@@ -1,0 +1,105 @@
+/** The members that have exited although no step has stopped them, and whether a check has expected it. */
+
+import { unique } from '../../../core/base/util/lists.ts';
+import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { Check } from '../../../core/scenario/step-parts.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
+import type { RunObserver } from '../../../core/timeline/observer.ts';
+import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
+import type { StepView } from '../../../core/timeline/view/step-view.ts';
+import { type MemberStates, processOf } from '../members/member-states.ts';
+import type { MemberExit } from '../rules/member-exited.ts';
+import { causeBeganUs, type ExitedMember, findExpected } from './expected-exits.ts';
+
+interface Exit extends ExitedMember {
+  readonly program: CommandProgram;
+  readonly status: string;
+  readonly timeUs: number;
+  expected: MemberExit['expected'];
+}
+
+export class MemberExits implements RunObserver {
+  /** By lane and pid. */
+  private readonly unexpected = new Map<string, Exit>();
+  private readonly expected = new Map<string, Exit>();
+
+  constructor(
+    private readonly timelineRun: TimelineRun,
+    members: MemberStates,
+  ) {
+    const { timeline, view } = timelineRun;
+    timeline.on('node/quit', (record) => this.onQuit(record));
+    timeline.on(EVENT_KIND.exited, (record) => {
+      const hasQuit = this.unexpected.has(processOf(record)) || this.isExpected(record);
+      if (hasQuit || !members.has(record)) return;
+      this.markEndedAnyway(
+        ({ program, host }) => program === record.data.program && host !== view.hostOf(record.lane),
+      );
+    });
+    timeline.on(EVENT_KIND.poweredOff, ({ lane }) =>
+      this.markEndedAnyway(({ host }) => host === view.hostOf(lane)),
+    );
+  }
+
+  /** `record` is an event of the process. */
+  isExpected(record: TraceRecord): boolean {
+    return this.expected.has(processOf(record));
+  }
+
+  onChecksPassed(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void {
+    const { runWatch, timeline } = this.timelineRun;
+    const expectedExits = findExpected(this.timelineRun, checks, world, [
+      ...this.unexpected.values(),
+    ]);
+    if (expectedExits.length === 0) return;
+
+    const causeUs = causeBeganUs(runWatch?.record.actions ?? [], sinceUs ?? timeline.now);
+    for (const [id, exit] of this.unexpected) {
+      if (!expectedExits.includes(exit)) continue;
+      exit.expected = exit.timeUs < causeUs ? 'later' : 'yes';
+      this.unexpected.delete(id);
+      this.expected.set(id, exit);
+      this.observeExits(exit.program);
+    }
+  }
+
+  /**
+   * Marks the exited members that a later stop or power failure might have ended anyway, so that a check of their
+   * absence no longer makes their exit expected. After `fault: stop, process: each Etcd`, a check that all are gone
+   * says nothing about one that had crashed before.
+   */
+  private markEndedAnyway(isAffected: (process: Exit['process']) => boolean): void {
+    for (const exit of this.unexpected.values())
+      if (isAffected(exit.process)) exit.possibleStates = [];
+  }
+
+  private onQuit(record: TraceRecord): void {
+    const { scenario, view } = this.timelineRun;
+    const program = commandPrograms(scenario.cluster).find(
+      ({ name }) => name === record.data.role,
+    )!;
+    const process = view
+      .running(program.name, view.hostOf(record.lane))
+      .find(({ pid }) => pid === record.pid)!;
+    this.unexpected.set(processOf(record), {
+      program,
+      process,
+      possibleStates: unique([process.state, ...Object.keys(program.states ?? {})]),
+      status: String(record.data.status),
+      timeUs: record.time,
+      expected: 'no',
+    });
+    this.observeExits(program);
+  }
+
+  private observeExits({ name, command }: CommandProgram): void {
+    const exits = [...this.unexpected.values(), ...this.expected.values()]
+      .filter(({ program }) => program.name === name)
+      .map(({ process, status, expected }) => ({ host: process.host, status, expected }));
+    this.timelineRun.observe(
+      { kind: 'member-exits', role: name, exits },
+      { title: 'command', at: command.at },
+    );
+  }
+}

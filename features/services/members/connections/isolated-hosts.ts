@@ -1,0 +1,169 @@
+/**
+ * The default network of real processes: each host has a real network, which follows the links, power and ports of the
+ * simulated one. A simulated host passes its link, power and address commands to the outside lane, and
+ * `features/machine/network` applies them, as it does for Apache's software. Each host's keeper runs inside the host's namespaces,
+ * opens the sockets that join the two networks, and hands them to the gateway.
+ */
+
+import type { Socket } from 'node:net';
+import type { ServedRunApi } from '../../../../core/runner/modes/served-controller.ts';
+import type { ClusterModel } from '../../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../../core/scenario/real-members.ts';
+import type { NetworkCommand } from '../../../../core/simulator/host/outside/real-network.ts';
+import type { StartRequest } from '../../../../core/simulator/host/outside/stand-ins.ts';
+import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
+import type { KeeperLink } from '../../../machine/keeper/link.ts';
+import { type HostContext, IsolatedHost } from '../../../machine/namespaces/isolated-host.ts';
+import { IsolatedNetwork } from '../../../machine/namespaces/isolated-network.ts';
+import { checkAccess, checkTools, withRemedy } from '../../../machine/namespaces/requirements.ts';
+import type { TcpEndpoint } from '../../../machine/network/firewall.ts';
+import type { NetworkContext, ProcessNetwork } from './process-network.ts';
+
+/** The simulated sshd does not speak the real protocol, so its port stays free. */
+const SSH_PORT = 22;
+
+export class IsolatedHosts implements ProcessNetwork {
+  readonly directory: string;
+  private readonly hosts: readonly IsolatedHost[];
+  private readonly pending: { host: string; command: NetworkCommand }[] = [];
+  private isUpdateDue = false;
+  private disks: IsolatedDisks | undefined;
+
+  /** @throws QuorateError services/no-isolation */
+  static async open(context: NetworkContext): Promise<IsolatedHosts> {
+    checkTools();
+    let network: IsolatedHosts | undefined;
+    try {
+      const isolation = await IsolatedNetwork.open();
+      network = new IsolatedHosts(context, isolation);
+      await checkAccess(isolation, projectDirectoriesOf(context.cluster));
+      network.disks = await context.openDisks((command, stdio) => isolation.enter(command, stdio));
+      await network.onEachHost((host) => host.powerOn());
+      return network;
+    } catch (error) {
+      await network?.close();
+      throw withRemedy(error);
+    }
+  }
+
+  private constructor(
+    private readonly context: NetworkContext,
+    private readonly isolation: IsolatedNetwork,
+  ) {
+    const { cluster, gateway, startKeeper } = context;
+    let boots = 0;
+    const openDisks = () => this.disks;
+    const hostContext: HostContext = {
+      cluster,
+      isolation,
+      startKeeper,
+      nextBoot: () => ++boots,
+      projectDirectories: projectDirectoriesOf(cluster),
+      get disks() {
+        return openDisks();
+      },
+      onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
+    };
+
+    this.directory = isolation.directory;
+    this.hosts = cluster.hosts.map((plan) => new IsolatedHost(plan, hostContext));
+    gateway.onListening = () => this.scheduleUpdate();
+    gateway.onNetworkCommand = (host, command) => {
+      this.pending.push({ host, command });
+      this.scheduleUpdate();
+    };
+  }
+
+  get delayDrops(): number {
+    return this.hosts.reduce((sum, host) => sum + host.delayDrops, 0);
+  }
+
+  keeperOf(host: string): KeeperLink | undefined {
+    return this.hostNamed(host).keeper;
+  }
+
+  async connectToServers(_: StartRequest, servers: ServedRunApi['ports']): Promise<string> {
+    return servers.map(({ host, port }) => `${host}:${port}`).join(',');
+  }
+
+  expose({ name, host }: StartRequest, _port: number, realPort: number): void {
+    this.context.gateway.standIns.get(name)!.connector = () =>
+      this.hostNamed(host).connect(realPort);
+  }
+
+  async close(beforeRemoval?: () => void): Promise<void> {
+    await this.onEachHost((host) => host.close());
+    try {
+      beforeRemoval?.();
+    } finally {
+      await this.isolation.close();
+    }
+  }
+
+  /**
+   * Batches all pending changes into one update. Virtual time waits for it, so that a fault is in force by the next
+   * step.
+   */
+  private scheduleUpdate(): void {
+    if (this.isUpdateDue) return;
+    this.isUpdateDue = true;
+    this.context.pace.holdFor(() =>
+      this.update().catch((error) => Promise.reject(withRemedy(error))),
+    );
+  }
+
+  private async update(): Promise<void> {
+    this.isUpdateDue = false;
+    const commands = this.pending.splice(0);
+    await this.onEachHost(async (host) => {
+      for (const sent of commands) if (sent.host === host.name) await host.execute(sent.command);
+    });
+    const simulated = this.hosts.flatMap((host) => this.simulatedServersOn(host));
+    await this.onEachHost((host) => host.apply(simulated));
+  }
+
+  /** Omits the `http` ports of stand-ins, on which the real processes listen themselves. */
+  private simulatedServersOn({ name, address }: IsolatedHost): TcpEndpoint[] {
+    const { cluster, gateway, started } = this.context;
+    const realPorts = cluster
+      .programs!.filter((plan) =>
+        started.some(({ host, program }) => host === name && program === plan.name),
+      )
+      .map(({ http }) => http);
+    return gateway
+      .listeningPorts(name)
+      .filter((port) => port !== SSH_PORT && !realPorts.includes(port))
+      .map((port) => ({ address, port }));
+  }
+
+  /**
+   * Hands a real process's connection to its stand-in (the simulated process that represents it), which repeats the
+   * connection in the simulated network. The keeper of the calling host finds the process by its ports, so "local" and
+   * "remote" are swapped in that request. An address that no host has, such as loopback, means the server's own host.
+   */
+  private async passToStandIn(socket: Socket, server: IsolatedHost, port: number): Promise<void> {
+    const { gateway, started } = this.context;
+    const { remoteAddress, remotePort: localPort } = socket;
+    // A connection that was reset at once has no peer.
+    if (localPort === undefined) return void socket.destroy();
+    const caller = this.hosts.find(({ address }) => address === remoteAddress) ?? server;
+    const answer = await caller.keeper?.call({ verb: 'find-owner', localPort, remotePort: port });
+    if (answer?.owner === undefined) return void socket.destroy();
+    gateway.standIns.get(started[answer.owner]!.name)!.adopt(socket, server.name, port);
+  }
+
+  private hostNamed(name: string): IsolatedHost {
+    return this.hosts.find((host) => host.name === name)!;
+  }
+
+  /** Waits for all hosts even if one fails, so that nothing is still being set up during the cleanup. */
+  private async onEachHost(action: (host: IsolatedHost) => Promise<void>): Promise<void> {
+    const actions = this.hosts.map(action);
+    await Promise.allSettled(actions);
+    await Promise.all(actions);
+  }
+}
+
+function projectDirectoriesOf(cluster: ClusterModel): string[] {
+  return commandPrograms(cluster).map(({ command }) => command.cwd);
+}

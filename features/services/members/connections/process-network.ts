@@ -1,0 +1,35 @@
+/** Where the real processes of a run live, and how they exchange connections with the simulated hosts. */
+
+import type { ServedRunApi } from '../../../../core/runner/modes/served-controller.ts';
+import type { ClusterModel } from '../../../../core/scenario/model.ts';
+import type { StartRequest } from '../../../../core/simulator/host/outside/stand-ins.ts';
+import type { Gateway } from '../../../live/gateway/gateway.ts';
+import type { IsolatedDisks, RootSpawner } from '../../../machine/disk/isolated-disks.ts';
+import type { KeeperLink, KeeperSpawner } from '../../../machine/keeper/link.ts';
+import type { ProcessPacer } from '../pace.ts';
+
+export interface ProcessNetwork {
+  /** Contains the scratch and data directories of the run. */
+  readonly directory: string;
+  /** How many packets a `delay` has dropped instead of delaying them. */
+  readonly delayDrops: number;
+  /** Undefined if the host has lost its keeper together with its power. */
+  keeperOf(host: string): KeeperLink | undefined;
+  /** Lets a new member reach the simulated servers, and returns its connect string. */
+  connectToServers(member: StartRequest, servers: ServedRunApi['ports']): Promise<string>;
+  /** Forwards the simulated connections that a member gets at `port` to its real port. */
+  expose(member: StartRequest, port: number, realPort: number): void;
+  /** Resolves when no process is left. `beforeRemoval` is called when they have ended, and their files still exist. */
+  close(beforeRemoval?: () => void): Promise<void>;
+}
+
+export interface NetworkContext {
+  readonly cluster: ClusterModel;
+  readonly gateway: Gateway;
+  readonly pace: ProcessPacer;
+  /** By the id under which a keeper knows the process. */
+  readonly started: readonly StartRequest[];
+  startKeeper(spawner?: KeeperSpawner): KeeperLink;
+  /** Undefined unless the cluster has isolated disks. The keepers must then run in their mount namespace. */
+  openDisks(spawnAsRoot: RootSpawner): Promise<IsolatedDisks | undefined>;
+}

@@ -1,0 +1,41 @@
+/** `network: { isolated: false }`: all real processes share this machine's loopback interface, and one keeper. */
+
+import { checkTempDirectory } from '../../../../core/workers/temp-directory.ts';
+import { connectString } from '../../../live/gateway/endpoints.ts';
+import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
+import type { KeeperSpawner } from '../../../machine/keeper/link.ts';
+import { asOwnUser } from '../../../machine/namespaces/host-namespaces.ts';
+import { spawnDetached } from '../../../machine/namespaces/isolated-network.ts';
+import { LOOPBACK } from '../../../machine/network/loopback.ts';
+import type { NetworkContext, ProcessNetwork } from './process-network.ts';
+
+export async function openSharedNetwork(context: NetworkContext): Promise<ProcessNetwork> {
+  // The keeper creates its own directory, and could not explain a failure.
+  checkTempDirectory();
+
+  const { gateway, startKeeper, openDisks } = context;
+  const disks = await openDisks((command, stdio) =>
+    spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio),
+  );
+  const keeper = startKeeper(disks && spawnerWith(disks));
+
+  return {
+    directory: keeper.directory,
+    delayDrops: 0,
+    keeperOf: () => keeper,
+    async connectToServers({ name }, servers) {
+      const gate = gateway.standIns.get(name)!;
+      return connectString(await gate.listen(servers.map((server) => ({ ...server, at: 0 }))));
+    },
+    expose({ name }, port, realPort) {
+      gateway.standIns.get(name)!.routes = [{ port, at: realPort, address: LOOPBACK }];
+    },
+    close: (beforeRemoval) => keeper.close(beforeRemoval),
+  };
+}
+
+function spawnerWith({ pid, mountNamespace }: IsolatedDisks): KeeperSpawner {
+  const namespaces = [`--user=/proc/${pid}/ns/user`, '--preserve-credentials', mountNamespace];
+  return (command, stdio) =>
+    spawnDetached('nsenter', [...namespaces, ...asOwnUser(), ...command], stdio);
+}
