@@ -77,7 +77,7 @@ export const WAITING = [
   'features/apache/isolation',
   'features/serve/',
   'features/services/',
-  'plugins/node/adapter',
+  'plugins/programs/adapter',
 ];
 
 /** Every CI run plays these and the golden files, early or late, however expensive they are. */

@@ -14,6 +14,7 @@ const OTHER_SOURCES: Readonly<Record<string, readonly string[]>> = {
   package: ['package.json', 'bin', 'templates', 'examples', 'tools/build'],
   'plugins/bad-values': ['plugins'],
   'plugins/keys': ['plugins'],
+  'plugins/node': ['plugins/node', 'plugins/programs'],
   'plugins/operator-commands': ['plugins'],
   real: ['features/apache', 'features/compare'],
   tools: ['tools', '.ci', '.github'],

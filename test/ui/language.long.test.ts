@@ -17,7 +17,7 @@ type Node = any;
 
 /** All syntax nodes of the files that contain `marker`, each with its file. */
 function nodesOf(globs: readonly string[], marker = /./): { file: string; node: Node }[] {
-  return globSync([...globs, '!plugins/node/**']).flatMap((file) => {
+  return globSync([...globs, '!plugins/{node,programs}/**']).flatMap((file) => {
     const source = readFileSync(file, 'utf8');
     if (!marker.test(source)) return [];
     const tree = parseAst(source, { lang: file.endsWith('x') ? 'tsx' : 'ts' });

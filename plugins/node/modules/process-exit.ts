@@ -2,9 +2,9 @@
 
 import type { EventEmitter } from 'node:events';
 import { inspect, types } from 'node:util';
+import { traceOf } from '../../programs/api.ts';
 import { topFrameLocation } from '../runtime/errors.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
-import { traceOf } from '../trace.ts';
 
 export const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13, aborted: 134 };
 

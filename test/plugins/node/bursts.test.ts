@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
-import { ADAPTER, OPERATIONS, USERS } from './adapter-support.ts';
+import { ADAPTER, OPERATIONS, USERS } from '../programs/adapter-support.ts';
 import { project } from './support.ts';
 
 async function failureWith(bursts: boolean) {

@@ -5,7 +5,7 @@
 
 import { hasEnteredState, type ProgramPlan } from '../../../core/plugin/guest.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { lastErrorLine, MAX_LINES_AFTER_ERROR } from '../command.ts';
+import { lastErrorLine, MAX_LINES_AFTER_ERROR } from '../stand-in.ts';
 import { defineInvariant, type EventWith, traceOf } from '../trace.ts';
 
 const READY_WITHIN_US = 60_000_000;

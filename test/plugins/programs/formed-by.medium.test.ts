@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
-import { project } from './support.ts';
+import { project } from '../node/support.ts';
 
 /** Listens after 2 s. Five seconds after a request, it enters the state in the path. */
 const APP = `

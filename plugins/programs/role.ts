@@ -1,23 +1,21 @@
 /** Turns a program from the cluster file into a role whose state is derived from the program's output. */
 
-import {
-  launchContextOf,
-  loginEnvironment,
-  type ProgramPlan,
-  startChangeOf,
-  startSettings,
-  UNKNOWN_STATE,
-  withoutRemovedVariables,
-} from '../../core/plugin/guest.ts';
+import { type ProgramPlan, UNKNOWN_STATE } from '../../core/plugin/guest.ts';
 import type { RoleDefinition, System } from '../../core/plugin/index.ts';
-import { startCommand } from './command.ts';
-import { startNode } from './runtime/start.ts';
-import { lineReader } from './states.ts';
+import { startCommand } from './stand-in.ts';
 
 /** The only state of a program that declares none. */
 const STARTED = 'started';
 
-export function programRole(program: ProgramPlan): RoleDefinition {
+/** Runs a program's `script` inside the simulation. */
+export type StartScript = (
+  sys: System,
+  program: ProgramPlan & { readonly script: string },
+  typed: readonly string[],
+  onLoaded: () => void,
+) => void;
+
+export function programRole(program: ProgramPlan, startScript: StartScript): RoleDefinition {
   const { script, http, readyWithinUs } = program;
   const unknownState = program.command?.poll && UNKNOWN_STATE;
   const states = Object.keys(program.states ?? {}).concat(unknownState ?? []);
@@ -47,24 +45,6 @@ export function programRole(program: ProgramPlan): RoleDefinition {
   };
 }
 
-function startScript(
-  sys: System,
-  program: ProgramPlan & { readonly script: string },
-  typed: readonly string[],
-  onLoaded: () => void,
-): void {
-  const { name, script } = program;
-  const { args, env } = startSettings(program, sys.host.name, startChangeOf(sys));
-  startNode(sys, {
-    name,
-    script,
-    args: [...args, ...typed],
-    env: environmentOf(sys, env),
-    onLine: lineReader(sys, program),
-    onLoaded,
-  });
-}
-
 function standingOf(program: ProgramPlan): NonNullable<RoleDefinition['standing']> {
   const leading = Object.keys(program.exclusive ?? {}).map((state) => [state, 'leads']);
   const unanswered = program.command?.poll && { [UNKNOWN_STATE]: 'seeks' };
@@ -87,22 +67,4 @@ function readyOf(program: ProgramPlan): RoleDefinition['ready'] {
 export function leadingStatesOf(program: ProgramPlan): string[] {
   const standing = standingOf(program);
   return Object.keys(standing).filter((state) => standing[state] === 'leads');
-}
-
-/** Merges environment variables. By rising precedence: login defaults, the cluster file, the command line. */
-function environmentOf(
-  sys: System,
-  declared: Record<string, string | null>,
-): Record<string, string> {
-  const login = loginEnvironment(sys.host.name);
-  const { variables } = launchContextOf(sys);
-  const typed = [...sys.env].filter(
-    ([name, value]) => variables.has(name) || login.get(name) !== value,
-  );
-
-  return withoutRemovedVariables({
-    ...Object.fromEntries(sys.env),
-    ...declared,
-    ...Object.fromEntries(typed),
-  });
 }

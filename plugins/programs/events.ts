@@ -1,4 +1,4 @@
-/** Trace events of Node programs. */
+/** Trace events of the user's programs. */
 
 import { t } from '../../core/plugin/index.ts';
 

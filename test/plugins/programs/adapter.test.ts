@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
+import { printed } from '../node/support.ts';
 import { ADAPTER, adapterCluster, OPERATIONS, USERS } from './adapter-support.ts';
-import { printed } from './support.ts';
 
 const playWith = (cluster: object, more = {}) =>
   play({ cluster, workloads: { users: USERS }, timeline: [{ wait: '5s' }], ...more });

@@ -1,7 +1,7 @@
 /** A cluster whose adapter keeps the lists itself, so that they are lost if a fault hits it. */
 
 import { join } from 'node:path';
-import { project } from './support.ts';
+import { project } from '../node/support.ts';
 
 export const ADAPTER = `const lists = {};
 require('http').createServer(({ url }, response) => {

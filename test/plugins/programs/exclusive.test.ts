@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { play } from '../../support/play.ts';
-import { project, scenarioOf } from './support.ts';
+import { project, scenarioOf } from '../node/support.ts';
 
 /** m1 and m2 take turns to print these words, one on each line. Returns what fails the run. */
 async function failureOf(turns: readonly string[]) {

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { quorate } from '../../support/cli.ts';
+import { project } from '../node/support.ts';
 import { ADAPTER, adapterCluster, USERS } from './adapter-support.ts';
-import { project } from './support.ts';
 
 test.each([
   ['explore', 'storms.yaml', '--no-opening', '--runs', '8'],

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { play } from '../../support/play.ts';
-import { project, scenarioOf } from './support.ts';
+import { project, scenarioOf } from '../node/support.ts';
 
 test.each([
   ['^$', '', '\n'],
