@@ -160,3 +160,8 @@ export class RealMembers {
     return this.cluster.hosts.find(({ name }) => name === host)?.roles ?? [];
   }
 }
+
+/** The name must be that of one of the cluster's programs. */
+export function programNamed({ programs = [] }: ClusterModel, name: string): ProgramPlan {
+  return programs.find((program) => program.name === name)!;
+}

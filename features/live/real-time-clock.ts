@@ -47,14 +47,17 @@ const MAX_AHEAD_MICROS = 1_000;
 const MIN_LAG_STEP_MS = 10;
 const NO_MESSAGES: readonly LaneMessage[] = [];
 
+interface ClockListeners {
+  /** Called before the event loop runs, to send buffered data. */
+  onPause?(): void;
+  /** Called with each batch of inputs before it takes effect. The recording keeps the order of these calls. */
+  onInputs?(arrivals: readonly ExternalInput[], time: number): void;
+}
+
 export class RealTimeClock implements Pacer {
   horizon = Number.POSITIVE_INFINITY;
   /** The lag that was never caught up, in total. */
   lagUs = 0;
-  /** Called before the event loop runs, to send buffered data. */
-  onPause: () => void = () => {};
-  /** Called with each batch of inputs before it takes effect. The recording keeps the order of these calls. */
-  onInputs: (arrivals: readonly ExternalInput[], time: number) => void = () => {};
   /** The wall-clock time, in milliseconds, that corresponds to virtual time 0. Undefined until `begin` is called. */
   private origin: number | undefined;
   private readonly lags: WallClock['lags'][number][] = [];
@@ -65,7 +68,10 @@ export class RealTimeClock implements Pacer {
   private wake: (() => void) | undefined;
 
   /** @param source the source id for input messages. Must differ from every lane number */
-  constructor(private readonly source: number) {}
+  constructor(
+    private readonly source: number,
+    private readonly listeners: ClockListeners = {},
+  ) {}
 
   /** Starts pacing virtual time by the wall clock, from virtual time `at` (microseconds). */
   begin(at: number): void {
@@ -104,7 +110,7 @@ export class RealTimeClock implements Pacer {
     const time = Math.max(this.wall(), executed, this.latest);
     this.latest = time;
     const arrivals = this.arrived.splice(0);
-    this.onInputs(arrivals, time);
+    this.listeners.onInputs?.(arrivals, time);
     return arrivals.map((arrival) => inputToMessage(arrival, time, this.source, this.sequence++));
   }
 
@@ -143,7 +149,7 @@ export class RealTimeClock implements Pacer {
 
   /** Runs the event loop until an input arrives or the time has passed. */
   private pause(micros: number): Promise<void> {
-    this.onPause();
+    this.listeners.onPause?.();
     if (this.arrived.length > 0) return Promise.resolve();
 
     return new Promise((resolve) => {

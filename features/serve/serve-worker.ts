@@ -35,6 +35,7 @@ import type { TlsPort } from '../live/gateway/tls-port.ts';
 import { RealTimeClock } from '../live/real-time-clock.ts';
 import { inputSourceId, inputsForReplay } from '../live/recording/read-recording.ts';
 import {
+  type ExternalInput,
   outsideInput,
   RECORDING_FORMAT,
   type RecordedInput,
@@ -124,7 +125,10 @@ class ServedWorker {
       name,
       ports: routes.map(({ port }) => port),
     }));
-    this.clock = new RealTimeClock(inputSourceId(scenario, this.neighbours));
+    this.clock = new RealTimeClock(inputSourceId(scenario, this.neighbours), {
+      onInputs: (arrivals, time) => this.record(arrivals, time),
+      onPause: () => this.flush(),
+    });
 
     const { hosts } = scenario.cluster;
     this.gateway = new Gateway((input) => this.clock.push(input), hosts, tls?.ports);
@@ -146,15 +150,17 @@ class ServedWorker {
 
     this.recorder = recording === undefined ? undefined : new Recorder(recording, header);
     this.inputs = isStrict ? [] : undefined;
-    this.clock.onInputs = (arrivals, time) => {
-      const inputs = arrivals.map(({ to, body }) => ({ time, lane: to, input: body }));
-      this.recorder?.append(inputs);
-      this.inputs?.push(...inputs);
-    };
-    this.clock.onPause = () => {
-      this.gateway.flush();
-      for (const callback of this.deferred.splice(0)) callback();
-    };
+  }
+
+  private record(arrivals: readonly ExternalInput[], time: number): void {
+    const inputs = arrivals.map(({ to, body }) => ({ time, lane: to, input: body }));
+    this.recorder?.append(inputs);
+    this.inputs?.push(...inputs);
+  }
+
+  private flush(): void {
+    this.gateway.flush();
+    for (const callback of this.deferred.splice(0)) callback();
   }
 
   async run(): Promise<ScenarioResult> {
@@ -250,7 +256,7 @@ class ServedWorker {
     );
 
     if (web) {
-      this.gateway.onListening = () => void this.openWeb().catch(this.fail);
+      this.gateway.on('listening', () => void this.openWeb().catch(this.fail));
       await this.openWeb();
     }
     this.post({

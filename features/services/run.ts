@@ -4,24 +4,27 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Note } from '../../core/result/note.ts';
 import type { PowerCut } from '../../core/result/result.ts';
 import { readNotes, withNotes } from '../../core/result/stored-notes.ts';
+import type { WallClock } from '../../core/result/wall-clock.ts';
 import { notesOn } from '../../core/rules/judge.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import { inputSourceId } from '../live/recording/read-recording.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { withDisksOnDemand } from './faults/disks-on-demand.ts';
+import { RealFaults } from './faults/real-faults.ts';
 import { findInputs } from './inputs/inputs.ts';
 import { ClusterImages } from './members/containers/cluster-images.ts';
 import type { MemberPowerCut } from './members/member-disks.ts';
 import { MemberStates } from './members/member-states.ts';
-import { RealProcesses } from './members/real-processes.ts';
+import { openResources, type RunResources } from './members/resources.ts';
+import { StartedCommands } from './members/started-commands.ts';
 import { checkVersions } from './members/versions.ts';
 import { SERVICES_RULES } from './rules/index.ts';
 import { KeptOutput } from './run-folder/kept-output.ts';
 import { scanNamedFiles } from './secrets/file-secrets.ts';
 import { maskedReport, outsideSecrets, withoutSecrets } from './secrets/output-secrets.ts';
 import { servicesMode } from './services-mode.ts';
+import { StallJudge } from './stalls/judge.ts';
 
 interface RunnerSettings {
   readonly keepLogs?: string;
@@ -77,42 +80,38 @@ export async function runWithCommands(
     options.interrupted?.() ? [] : Promise.reject(error),
   );
   const images = await ClusterImages.load(scenario.cluster, { isChecked: areImagesChecked });
-  const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []), images);
-  processes.output.onLines = (source, lines) =>
-    keptOutput?.logs.append(source, lines, processes.commands.all);
+
+  const commands = new StartedCommands();
+  await using resources = await openResources(scenario, options.seed, (source, lines) =>
+    keptOutput?.logs.append(source, lines, commands.all),
+  );
+  const { pace, disks } = resources;
   const members = new MemberStates();
-  await processes.open(options.seed);
-  const { disks } = processes;
+  const faults = new RealFaults();
+  const stalls = new StallJudge(pace.meter, pace.throttling);
+  const mode = servicesMode(
+    resources,
+    { commands, members, faults, stalls },
+    { images, kept: keptOutput, optionalSteps, onWatch: options.onWatch },
+  );
 
   let mayFail = true;
   try {
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(
       { ...scenario, uptime: undefined },
-      {
-        ...options,
-        executor: 'inline',
-        mode: servicesMode(processes, members, {
-          kept: keptOutput,
-          optionalSteps,
-          onWatch: options.onWatch,
-        }),
-      },
+      { ...options, executor: 'inline', mode },
     );
 
     // The members have met errors that no fault has caused.
     if (disks?.mounts.lossError) throw disks.mounts.lossError;
 
-    const { stalls, faults, output } = processes;
-    const stalled = stalls.judge({
-      result,
-      faults: faults.periods,
-      noisySource: output.noisySource,
-    });
+    const { noisySource } = resources.output;
+    const stalled = stalls.judge({ result, faults: faults.periods, noisySource });
     const notes = [
       ...readNotes(result),
       ...stalled.notes,
-      ...notesOnDrops(scenario, processes),
+      ...notesOnDrops(scenario, resources.network.delayDrops),
       ...(disks?.mounts.notesOnUnsupportedCalls(scenario) ?? []),
     ];
 
@@ -122,8 +121,8 @@ export async function runWithCommands(
       lagMs: stalls.lagMs,
       ...(stalled.isRepeatable && { isRepeatable: true }),
       ...(stalls.hasFailedByTiming(result) && { hasFailedByTiming: true }),
-      clock: processes.wallClock,
-      commands: processes.commands.all,
+      clock: wallClockOf(resources),
+      commands: commands.all,
       ...(versions.length > 0 && { versions }),
       ...(images.results.length > 0 && { images: images.results }),
       faults: faults.results,
@@ -132,16 +131,16 @@ export async function runWithCommands(
     };
     return { ...collected, result: { ...withNotes(result, notes), realProcesses } };
   } finally {
-    const { commands, faults, wallClock: clock } = processes;
-    const ended = {
-      commands,
-      faults: faults.results,
-      clock,
-      keepsData: mayFail,
-      disks: disks?.mounts,
-    };
-    await processes.close(keptOutput && (() => keptOutput.save(ended)));
+    if (keptOutput) {
+      const ended = { commands, faults: faults.results, clock: wallClockOf(resources) };
+      await resources.stopProcesses();
+      keptOutput.save({ ...ended, keepsData: mayFail, disks: disks?.mounts });
+    }
   }
+}
+
+function wallClockOf({ clock: { wallClock }, pace }: RunResources): WallClock | undefined {
+  return wallClock && { ...wallClock, holds: pace.meter.holds };
 }
 
 function toResult(cut: MemberPowerCut): PowerCut {
@@ -155,11 +154,7 @@ function toResult(cut: MemberPowerCut): PowerCut {
   return result;
 }
 
-function notesOnDrops({ at, waivers }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {
+function notesOnDrops({ at, waivers }: ScenarioModel, droppedPackets: number): Note[] {
   const settings = { waivers, rules: SERVICES_RULES };
-  return notesOn(
-    { kind: 'delay-ended', droppedPackets: delayDrops },
-    { title: 'timeline', at },
-    settings,
-  );
+  return notesOn({ kind: 'delay-ended', droppedPackets }, { title: 'timeline', at }, settings);
 }

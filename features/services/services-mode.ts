@@ -16,28 +16,42 @@ import { failOnExitAtStart, observeUnusableClients, restartObserver } from './ex
 import { MemberExits } from './exits/member-exits.ts';
 import { earlyEndObserver } from './faults/early-end.ts';
 import { observeIdleDiskFaults } from './faults/idle-faults.ts';
+import type { RealFaults } from './faults/real-faults.ts';
+import type { ClusterImages } from './members/containers/cluster-images.ts';
 import type { MemberDisks } from './members/member-disks.ts';
 import type { MemberStates } from './members/member-states.ts';
-import type { RealProcesses } from './members/real-processes.ts';
+import { RealProcesses } from './members/real-processes.ts';
+import type { RunResources } from './members/resources.ts';
+import type { StartedCommands } from './members/started-commands.ts';
 import { OutsideData } from './outside-data/outside-data.ts';
 import { SERVICES_RULES } from './rules/index.ts';
 import type { KeptOutput } from './run-folder/kept-output.ts';
+import type { StallJudge } from './stalls/judge.ts';
 
 /** Long enough for a client that is about to give up to print why. */
 const COMMAND_GRACE_US = 5_000_000;
 
+/** What a run with real processes notes for its result. */
+export interface RunRecords {
+  readonly commands: StartedCommands;
+  readonly members: MemberStates;
+  readonly faults: RealFaults;
+  readonly stalls: StallJudge;
+}
+
 interface ModeOptions {
+  readonly images: ClusterImages;
   readonly kept: KeptOutput | undefined;
   readonly optionalSteps: readonly string[] | undefined;
   readonly onWatch: RunOptions['onWatch'];
 }
 
 export function servicesMode(
-  processes: RealProcesses,
-  members: MemberStates,
-  { kept, optionalSteps = [], onWatch }: ModeOptions,
+  resources: RunResources,
+  { commands, members, faults, stalls }: RunRecords,
+  { images, kept, optionalSteps = [], onWatch }: ModeOptions,
 ): RunMode {
-  const { gateway, pace, stalls } = processes;
+  const { gateway, pace, pageFile, disks, usedPaths } = resources;
   return {
     ...SIMULATED_MODE,
     isReplayable: false,
@@ -46,15 +60,19 @@ export function servicesMode(
     onScreen: asShownOnTerminal,
     pace,
     neighbours: [],
-    pageStore: processes.pageFile,
+    pageStore: pageFile,
     withOwnLanes: (hosts, spec) =>
       withOutsideLanes(hosts, spec, (lane) => gateway.createGate(lane, [])),
     attach({ timelineRun, histories }) {
-      if (kept) kept.histories = histories;
-      processes.servers = clientPorts(timelineRun);
+      const { cluster } = timelineRun.scenario;
+      const servers = clientPorts(timelineRun);
+      const processes = new RealProcesses(resources, { cluster, images, commands, servers });
+      gateway.on('processRequest', (request, nowUs) => processes.onRequest(request, nowUs));
       gateway.serving = servingDeclaration(timelineRun.registry);
+
+      if (kept) kept.histories = histories;
       members.attach(timelineRun);
-      processes.faults.attach(timelineRun, members, processes.disks);
+      faults.attach(timelineRun, members, disks);
 
       timelineRun.judge.register(SERVICES_RULES);
       const exits = new MemberExits(timelineRun, members);
@@ -62,9 +80,12 @@ export function servicesMode(
       const starts = failOnExitAtStart(timelineRun, exits);
       const stallObservers = stalls.attach(timelineRun);
 
-      const { commands, usedPaths, disks } = processes;
-      const outsideData = new OutsideData(timelineRun, { members, commands, usedPaths });
-      if (disks) disks.onDataLoss = (host) => outsideData.onDataLoss(host);
+      const outsideData = new OutsideData(timelineRun, {
+        members,
+        commands,
+        usedPaths: usedPaths.byHost,
+      });
+      disks?.on('dataLoss', (host) => outsideData.onDataLoss(host));
 
       return compact([
         exits,

@@ -8,6 +8,7 @@
  * lane. The role with `isServed` declares everything that is specific to a product, as its `serving`.
  */
 
+import { EventEmitter } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type HostPlan, isNamed } from '../../../core/plugin/cluster-plan.ts';
@@ -35,21 +36,24 @@ import { TlsTerminator } from './tls-terminator.ts';
 import { FORBIDDEN_RESPONSE, WebGuard } from './web-guard.ts';
 import { createAuthorityMapper, LinkRewriter } from './web-links.ts';
 
-export class Gateway {
+interface GatewayEvents {
+  /** A host has opened or closed ports. */
+  listening: [];
+  /** A stand-in wants its real process started or signalled. */
+  processRequest: Parameters<OutsideGateway['request']>;
+  /** The links, power or addresses of a host with a real network have changed. */
+  networkCommand: Parameters<OutsideGateway['changeNetwork']>;
+  /** A fault has affected a host with a real disk. */
+  diskCommand: Parameters<OutsideGateway['changeDisk']>;
+}
+
+export class Gateway extends EventEmitter<GatewayEvents> {
   readonly lanes = new Map<number, LaneGateway>();
   /** The socket sides of stand-ins, by name. */
   readonly standIns = new Map<string, LaneGateway>();
   /** Listening ports by host; `silent` for a host without power. */
   private readonly portsByHost = new Map<string, readonly number[] | 'silent'>();
 
-  /** Called when a host has opened or closed ports. */
-  onListening: () => void = () => {};
-  /** Called when a stand-in wants its real process started or signalled. */
-  onProcessRequest: OutsideGateway['request'] = () => {};
-  /** Called when the links, power or addresses of a host with a real network change. */
-  onNetworkCommand: OutsideGateway['changeNetwork'] = () => {};
-  /** Called when a fault affects a host with a real disk. */
-  onDiskCommand: OutsideGateway['changeDisk'] = () => {};
   /** The role's hooks for rewriting replies to external clients. Set when the run starts. */
   serving: RoleServing | undefined;
 
@@ -57,7 +61,9 @@ export class Gateway {
     private readonly push: (input: ExternalInput) => void,
     readonly hosts: readonly HostPlan[] = [],
     readonly tls: readonly TlsPort[] = [],
-  ) {}
+  ) {
+    super();
+  }
 
   /** Creates the socket side of a lane that represents external programs. `routes` has their addresses. */
   createGate(lane: number, routes: readonly NeighbourRoute[]): LaneGateway {
@@ -77,7 +83,7 @@ export class Gateway {
   setListening(host: string, powered: boolean, ports: readonly number[]): void {
     this.portsByHost.set(host, powered ? ports : 'silent');
     for (const gate of this.gates) gate.updateListeners(host);
-    this.onListening();
+    this.emit('listening');
   }
 
   listeningPorts(host: string): readonly number[] {
@@ -169,15 +175,15 @@ class LaneGateway implements OutsideGateway {
   }
 
   request(request: ProcessRequest, nowUs: number): void {
-    this.gateway.onProcessRequest(request, nowUs);
+    this.gateway.emit('processRequest', request, nowUs);
   }
 
   changeNetwork(host: string, command: NetworkCommand): void {
-    this.gateway.onNetworkCommand(host, command);
+    this.gateway.emit('networkCommand', host, command);
   }
 
   changeDisk(host: string, command: DiskCommand, atUs: number): void {
-    this.gateway.onDiskCommand(host, command, atUs);
+    this.gateway.emit('diskCommand', host, command, atUs);
   }
 
   /** Takes over a paused connection to a simulated port, which somebody else has accepted. */

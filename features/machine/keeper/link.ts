@@ -106,22 +106,22 @@ export class KeeperLink {
     ]);
   }
 
-  /**
-   * Resolves when no process of the run is left, even if somebody has killed the keeper.
-   * @param beforeRemoval called when the processes have ended, and their files still exist
-   */
-  async close(beforeRemoval?: () => void): Promise<void> {
-    const keepsDirectory = beforeRemoval !== undefined;
+  /** Resolves when no process of the run is left, even if somebody has killed the keeper. Their files stay until `close`. */
+  stop(): Promise<void> {
+    return this.end({ kind: 'close', keepsDirectory: true });
+  }
+
+  /** Like `stop`, and removes the files. */
+  async close(): Promise<void> {
+    if (!this.isClosed) await this.end({ kind: 'close', keepsDirectory: false });
+    await rm(this.directory, { recursive: true, force: true }).catch(() => {});
+  }
+
+  private async end(request: CloseRequest): Promise<void> {
     // Node's `disconnect` never completes if it is called while half of a message has been read.
-    this.keeper.send({ kind: 'close', keepsDirectory } satisfies CloseRequest, () => {});
+    this.keeper.send(request, () => {});
     this.isClosed = true;
     await this.ended;
     await new ProcessTree(`${this.runId}/`).kill();
-
-    try {
-      beforeRemoval?.();
-    } finally {
-      await rm(this.directory, { recursive: true, force: true }).catch(() => {});
-    }
   }
 }

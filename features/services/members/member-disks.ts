@@ -1,5 +1,6 @@
 /**
- * Isolated disks: each host's `${{ data }}` is a disk that follows the faults and the power of the simulated one.
+ * Passes the faults and the power of each simulated disk on to the host's `${{ data }}`. That is an isolated disk, which
+ * features/machine/disk implements.
  *
  * A power failure takes three tasks of the pacer, which runs them in order. The first halts the disk. Otherwise a
  * service that syncs shortly after it has acknowledged would complete that sync while its host is being switched off.
@@ -7,6 +8,7 @@
  * queued by the first, so that it comes after the second.
  */
 
+import { EventEmitter } from 'node:events';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { PowerCut } from '../../../core/result/result.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
@@ -14,8 +16,10 @@ import { DEFAULT_FSYNC_US } from '../../../core/scenario/validate/sections.ts';
 import type { DiskCommand } from '../../../core/simulator/host/outside/real-disk.ts';
 import type { FileTear } from '../../../core/simulator/host/records/torn-writes.ts';
 import { IsolatedDisks, type RootSpawner } from '../../machine/disk/isolated-disks.ts';
+import { type IsolatedNetwork, spawnDetached } from '../../machine/namespaces/isolated-network.ts';
 import { remedyFor } from '../../machine/namespaces/requirements.ts';
 import type { ProcessPacer } from './pace.ts';
+import type { UsedPathLog } from './used-paths.ts';
 
 export interface MemberPowerCut extends PowerCut {
   readonly isSynced: boolean;
@@ -31,51 +35,60 @@ interface PendingCommand {
   readonly atUs: number;
 }
 
-export class MemberDisks {
+interface DiskContext {
+  readonly cluster: ClusterModel;
+  readonly pace: ProcessPacer;
+  readonly usedPaths: UsedPathLog;
+}
+
+/**
+ * @param isolation the namespaces of the hosts, if they have their own network
+ * @throws QuorateError real/no-disk
+ */
+export async function mountDisks(
+  cluster: ClusterModel,
+  seed: number,
+  isolation: IsolatedNetwork | undefined,
+): Promise<IsolatedDisks> {
+  const disk = { fileSystem: 'ext4', ...cluster.disk } as const;
+  // All that the setup writes is written back before the timeline, so the time of its fsyncs tests nothing.
+  // But a scenario may set that time to test a slow start.
+  const hasQuickSetup = disk.writeBack !== 'never' && disk.fsync === DEFAULT_FSYNC_US;
+  const spawnAsRoot: RootSpawner = (command, stdio) =>
+    isolation?.enter(command, stdio) ??
+    spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio);
+
+  try {
+    return await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot, { hasQuickSetup });
+  } catch (error) {
+    if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') throw error;
+    const why = String(error.parameters.why);
+    throw new QuorateError('real/no-disk', { why, remedy: remedyFor(why) });
+  }
+}
+
+/** Emits `dataLoss` when a host has lost its unsynced data, and has no processes. */
+export class MemberDisks extends EventEmitter<{ dataLoss: [host: string] }> {
   readonly powerCuts: MemberPowerCut[] = [];
-  /** Called when a host's power begins to fail. Its processes are killed only once this has resolved. */
-  onHalt: ((host: string) => Promise<void>) | undefined;
-  /** Called when a host has lost its unsynced data, and has no processes. */
-  onDataLoss: ((host: string) => void) | undefined;
   private readonly pending: PendingCommand[] = [];
 
-  /** @throws QuorateError real/no-disk */
-  static async open(
-    { cluster, seed, pace }: { cluster: ClusterModel; seed: number; pace: ProcessPacer },
-    spawnAsRoot: RootSpawner,
-  ): Promise<MemberDisks> {
-    const disk = { fileSystem: 'ext4', ...cluster.disk } as const;
-    // All that the setup writes is written back before the timeline, so the time of its fsyncs tests nothing.
-    // But a scenario may set that time to test a slow start.
-    const hasQuickSetup = disk.writeBack !== 'never' && disk.fsync === DEFAULT_FSYNC_US;
-    try {
-      const mounts = await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot, {
-        hasQuickSetup,
-      });
-      return new MemberDisks(mounts, cluster, pace);
-    } catch (error) {
-      if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') throw error;
-      const why = String(error.parameters.why);
-      throw new QuorateError('real/no-disk', { why, remedy: remedyFor(why) });
-    }
-  }
-
-  private constructor(
+  constructor(
     readonly mounts: IsolatedDisks,
-    private readonly cluster: ClusterModel,
-    private readonly pace: ProcessPacer,
+    private readonly context: DiskContext,
   ) {
-    void mounts.lost.then((error) => pace.holdFor(() => Promise.reject(error)));
+    super();
+    void mounts.lost.then((error) => context.pace.holdFor(() => Promise.reject(error)));
   }
 
   onCommand(host: string, command: DiskCommand, atUs: number): void {
     const isFirst = this.pending.push({ host, command, atUs }) === 1;
-    if (isFirst) this.pace.holdFor(() => this.beginPending());
+    if (isFirst) this.context.pace.holdFor(() => this.beginPending());
   }
 
   /** A cluster in service has long written back what it wrote when it was formed, and a run cannot skip that time. */
   beginTimeline(): void {
-    if (this.cluster.disk.writeBack !== 'never') this.pace.holdFor(() => this.mounts.settleAll());
+    if (this.context.cluster.disk.writeBack !== 'never')
+      this.context.pace.holdFor(() => this.mounts.settleAll());
   }
 
   private async beginPending(): Promise<void> {
@@ -84,9 +97,12 @@ export class MemberDisks {
       this.mounts.perform(host, command.verb === 'power-failure' ? { verb: 'halt' } : command),
     );
     const halted = commands.filter(({ command }) => command.verb === 'power-failure');
-    await Promise.all([...beginning, ...halted.map(({ host }) => this.onHalt?.(host))]);
+    await Promise.all([
+      ...beginning,
+      ...halted.map(({ host }) => this.context.usedPaths.inspect(host)),
+    ]);
 
-    this.pace.holdFor(async () => {
+    this.context.pace.holdFor(async () => {
       const cuts = await Promise.all(commands.map((pending) => this.complete(pending, commands)));
       this.powerCuts.push(...cuts.filter((cut) => cut !== undefined));
     });
@@ -106,7 +122,7 @@ export class MemberDisks {
     const action = { verb: 'cut', tears: tearingFault !== undefined, isSynced } as const;
     const outcome = await this.mounts.perform(host, action);
 
-    if (!isSynced) this.onDataLoss?.(host);
+    if (!isSynced) this.emit('dataLoss', host);
 
     const hasWritten = this.mounts.writtenHosts.has(host);
     return { host, atMs: atUs / 1_000, ...outcome!, isSynced, hasWritten, tearingFault };

@@ -16,6 +16,8 @@ const NOISY_SHARE = 0.05;
 
 export type OutputSource = Pick<StartRequest, 'host' | 'program'>;
 
+export type LineListener = (source: OutputSource, lines: readonly string[]) => void;
+
 interface Volume {
   sinceUs: number;
   lines: number;
@@ -26,12 +28,14 @@ export class RealOutput {
   /** A process that has printed enough to explain a lag. */
   noisySource: OutputSource | undefined;
   hasAborted = false;
-  /** Gets all lines, for `--keep-logs`. */
-  onLines: ((source: OutputSource, lines: readonly string[]) => void) | undefined;
   /** By the id of the process, while it lives. */
   private readonly volumes = new Map<number, Volume>();
 
-  constructor(private readonly abort: (error: QuorateError) => void) {}
+  /** @param onLines gets all lines, for `--keep-logs` */
+  constructor(
+    private readonly abort: (error: QuorateError) => void,
+    private readonly onLines: LineListener,
+  ) {}
 
   /**
    * Converts output and poll responses to the text that a terminal would show. For a client, the raw bytes are passed
@@ -47,7 +51,7 @@ export class RealOutput {
           .split(/\r?\n/);
         this.count(event.id, written, source, nowUs);
         const lines = written.map(asShownOnTerminal);
-        this.onLines?.(source, lines);
+        this.onLines(source, lines);
         const unchanged = !source.isDaemon && { bytes: new Uint8Array(bytes) };
         return { kind: 'printed', stream: event.stream, lines, ...unchanged };
       }

@@ -11,7 +11,6 @@ import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../../core/scenario/real-members.ts';
 import type { NetworkCommand } from '../../../../core/simulator/host/outside/real-network.ts';
 import type { StartRequest } from '../../../../core/simulator/host/outside/stand-ins.ts';
-import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
 import type { KeeperLink } from '../../../machine/keeper/link.ts';
 import { type HostContext, IsolatedHost } from '../../../machine/namespaces/isolated-host.ts';
 import { IsolatedNetwork } from '../../../machine/namespaces/isolated-network.ts';
@@ -22,56 +21,61 @@ import type { NetworkContext, ProcessNetwork } from './process-network.ts';
 /** The simulated sshd does not speak the real protocol, so its port stays free. */
 const SSH_PORT = 22;
 
+/** Creates the namespaces in which those of the hosts will be. @throws QuorateError services/no-isolation */
+export async function openIsolation(cluster: ClusterModel): Promise<IsolatedNetwork> {
+  checkTools();
+  let isolation: IsolatedNetwork | undefined;
+  try {
+    isolation = await IsolatedNetwork.open();
+    await checkAccess(isolation, projectDirectoriesOf(cluster));
+    return isolation;
+  } catch (error) {
+    await isolation?.close();
+    throw withRemedy(error);
+  }
+}
+
 export class IsolatedHosts implements ProcessNetwork {
   readonly directory: string;
   private readonly hosts: readonly IsolatedHost[];
   private readonly pending: { host: string; command: NetworkCommand }[] = [];
   private isUpdateDue = false;
-  private disks: IsolatedDisks | undefined;
 
-  /** @throws QuorateError services/no-isolation */
-  static async open(context: NetworkContext): Promise<IsolatedHosts> {
-    checkTools();
-    let network: IsolatedHosts | undefined;
+  /** Boots all hosts. @throws QuorateError services/no-isolation */
+  static async open(context: NetworkContext, isolation: IsolatedNetwork): Promise<IsolatedHosts> {
+    const network = new IsolatedHosts(context, isolation);
     try {
-      const isolation = await IsolatedNetwork.open();
-      network = new IsolatedHosts(context, isolation);
-      await checkAccess(isolation, projectDirectoriesOf(context.cluster));
-      network.disks = await context.openDisks((command, stdio) => isolation.enter(command, stdio));
       await network.onEachHost((host) => host.powerOn());
       return network;
     } catch (error) {
-      await network?.close();
+      await network.close();
       throw withRemedy(error);
     }
   }
 
   private constructor(
     private readonly context: NetworkContext,
-    private readonly isolation: IsolatedNetwork,
+    isolation: IsolatedNetwork,
   ) {
-    const { cluster, gateway, startKeeper } = context;
+    const { cluster, gateway, keepers, disks } = context;
     let boots = 0;
-    const openDisks = () => this.disks;
     const hostContext: HostContext = {
       cluster,
       isolation,
-      startKeeper,
-      nextBoot: () => ++boots,
+      disks,
       projectDirectories: projectDirectoriesOf(cluster),
-      get disks() {
-        return openDisks();
-      },
+      startKeeper: (spawner) => keepers.start(spawner),
+      nextBoot: () => ++boots,
       onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
     };
 
     this.directory = isolation.directory;
     this.hosts = cluster.hosts.map((plan) => new IsolatedHost(plan, hostContext));
-    gateway.onListening = () => this.scheduleUpdate();
-    gateway.onNetworkCommand = (host, command) => {
+    gateway.on('listening', () => this.scheduleUpdate());
+    gateway.on('networkCommand', (host, command) => {
       this.pending.push({ host, command });
       this.scheduleUpdate();
-    };
+    });
   }
 
   get delayDrops(): number {
@@ -91,13 +95,13 @@ export class IsolatedHosts implements ProcessNetwork {
       this.hostNamed(host).connect(realPort);
   }
 
-  async close(beforeRemoval?: () => void): Promise<void> {
-    await this.onEachHost((host) => host.close());
-    try {
-      beforeRemoval?.();
-    } finally {
-      await this.isolation.close();
-    }
+  stop(): Promise<void> {
+    return this.onEachHost((host) => host.close());
+  }
+
+  /** The files belong to the namespaces. */
+  close(): Promise<void> {
+    return this.stop();
   }
 
   /**
@@ -124,11 +128,9 @@ export class IsolatedHosts implements ProcessNetwork {
 
   /** Omits the `http` ports of stand-ins, on which the real processes listen themselves. */
   private simulatedServersOn({ name, address }: IsolatedHost): TcpEndpoint[] {
-    const { cluster, gateway, started } = this.context;
+    const { cluster, gateway, table } = this.context;
     const realPorts = cluster
-      .programs!.filter((plan) =>
-        started.some(({ host, program }) => host === name && program === plan.name),
-      )
+      .programs!.filter((plan) => table.onHost(name).some(({ program }) => program === plan.name))
       .map(({ http }) => http);
     return gateway
       .listeningPorts(name)
@@ -142,14 +144,14 @@ export class IsolatedHosts implements ProcessNetwork {
    * "remote" are swapped in that request. An address that no host has, such as loopback, means the server's own host.
    */
   private async passToStandIn(socket: Socket, server: IsolatedHost, port: number): Promise<void> {
-    const { gateway, started } = this.context;
+    const { gateway, table } = this.context;
     const { remoteAddress, remotePort: localPort } = socket;
     // A connection that was reset at once has no peer.
     if (localPort === undefined) return void socket.destroy();
     const caller = this.hosts.find(({ address }) => address === remoteAddress) ?? server;
     const answer = await caller.keeper?.call({ verb: 'find-owner', localPort, remotePort: port });
     if (answer?.owner === undefined) return void socket.destroy();
-    gateway.standIns.get(started[answer.owner]!.name)!.adopt(socket, server.name, port);
+    gateway.standIns.get(table.withId(answer.owner).name)!.adopt(socket, server.name, port);
   }
 
   private hostNamed(name: string): IsolatedHost {

@@ -4,9 +4,11 @@ import type { ServedRunApi } from '../../../../core/runner/modes/served-controll
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import type { StartRequest } from '../../../../core/simulator/host/outside/stand-ins.ts';
 import type { Gateway } from '../../../live/gateway/gateway.ts';
-import type { IsolatedDisks, RootSpawner } from '../../../machine/disk/isolated-disks.ts';
-import type { KeeperLink, KeeperSpawner } from '../../../machine/keeper/link.ts';
+import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
+import type { KeeperLink } from '../../../machine/keeper/link.ts';
+import type { Keepers } from '../keepers.ts';
 import type { ProcessPacer } from '../pace.ts';
+import type { ProcessTable } from '../process-table.ts';
 
 export interface ProcessNetwork {
   /** Contains the scratch and data directories of the run. */
@@ -19,17 +21,18 @@ export interface ProcessNetwork {
   connectToServers(member: StartRequest, servers: ServedRunApi['ports']): Promise<string>;
   /** Forwards the simulated connections that a member gets at `port` to its real port. */
   expose(member: StartRequest, port: number, realPort: number): void;
-  /** Resolves when no process is left. `beforeRemoval` is called when they have ended, and their files still exist. */
-  close(beforeRemoval?: () => void): Promise<void>;
+  /** Resolves when no process is left. Their files stay. */
+  stop(): Promise<void>;
+  /** Like `stop`, and removes the files that it owns. */
+  close(): Promise<void>;
 }
 
 export interface NetworkContext {
   readonly cluster: ClusterModel;
   readonly gateway: Gateway;
   readonly pace: ProcessPacer;
-  /** By the id under which a keeper knows the process. */
-  readonly started: readonly StartRequest[];
-  startKeeper(spawner?: KeeperSpawner): KeeperLink;
+  readonly table: ProcessTable;
+  readonly keepers: Keepers;
   /** Undefined unless the cluster has isolated disks. The keepers must then run in their mount namespace. */
-  openDisks(spawnAsRoot: RootSpawner): Promise<IsolatedDisks | undefined>;
+  readonly disks: IsolatedDisks | undefined;
 }

@@ -1,6 +1,5 @@
 /** `network: { isolated: false }`: all real processes share this machine's loopback interface, and one keeper. */
 
-import { checkTempDirectory } from '../../../../core/workers/temp-directory.ts';
 import { connectString } from '../../../live/gateway/endpoints.ts';
 import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
 import type { KeeperSpawner } from '../../../machine/keeper/link.ts';
@@ -9,15 +8,8 @@ import { spawnDetached } from '../../../machine/namespaces/isolated-network.ts';
 import { LOOPBACK } from '../../../machine/network/loopback.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
 
-export async function openSharedNetwork(context: NetworkContext): Promise<ProcessNetwork> {
-  // The keeper creates its own directory, and could not explain a failure.
-  checkTempDirectory();
-
-  const { gateway, startKeeper, openDisks } = context;
-  const disks = await openDisks((command, stdio) =>
-    spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio),
-  );
-  const keeper = startKeeper(disks && spawnerWith(disks));
+export function openSharedNetwork({ gateway, keepers, disks }: NetworkContext): ProcessNetwork {
+  const keeper = keepers.start(disks && spawnerWith(disks));
 
   return {
     directory: keeper.directory,
@@ -30,7 +22,8 @@ export async function openSharedNetwork(context: NetworkContext): Promise<Proces
     expose({ name }, port, realPort) {
       gateway.standIns.get(name)!.routes = [{ port, at: realPort, address: LOOPBACK }];
     },
-    close: (beforeRemoval) => keeper.close(beforeRemoval),
+    stop: () => keeper.stop(),
+    close: () => keeper.close(),
   };
 }
 

@@ -3,9 +3,11 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
-import { MemberDisks } from '../../../../features/services/members/member-disks.ts';
+import { MemberDisks, mountDisks } from '../../../../features/services/members/member-disks.ts';
 import type { ProcessPacer } from '../../../../features/services/members/pace.ts';
-import { lacksDisks, spawnAsRoot } from '../../machine/disk/support.ts';
+import type { UsedPathLog } from '../../../../features/services/members/used-paths.ts';
+import { stub } from '../../../support/stub.ts';
+import { lacksDisks } from '../../machine/disk/support.ts';
 
 test.skipIf(lacksDisks)(
   'an fsync that begins while the host is switched off saves nothing',
@@ -18,7 +20,12 @@ test.skipIf(lacksDisks)(
       disk: { fsync: 0, capacityBytes: 1e9 },
       hosts: [{ name: 'h' }],
     } as unknown as ClusterModel;
-    const disks = await MemberDisks.open({ cluster, seed: 1, pace }, spawnAsRoot);
+    const usedPaths = stub<UsedPathLog>({ inspect: async () => {} });
+    const disks = new MemberDisks(await mountDisks(cluster, 1, undefined), {
+      cluster,
+      pace,
+      usedPaths,
+    });
     onTestFinished(() => disks.mounts.close());
     const file = `${disks.mounts.seenFromOutside(disks.mounts.mountPointOf('h'))}/file`;
     writeFileSync(file, 'new');

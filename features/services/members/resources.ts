@@ -1,0 +1,91 @@
+/**
+ * Opens all that the real processes of a run need. They are released in the reverse order, also if the opening fails:
+ * the processes, their disks, the namespaces, the sockets of the gateway, and the page file.
+ */
+
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { checkTempDirectory } from '../../../core/workers/temp-directory.ts';
+import { Gateway } from '../../live/gateway/gateway.ts';
+import { RealTimeClock } from '../../live/real-time-clock.ts';
+import { inputSourceId } from '../../live/recording/read-recording.ts';
+import { requireDiskSupport } from '../../machine/disk/requirements.ts';
+import { type LineListener, RealOutput } from '../output/output.ts';
+import { PageFile } from '../output/page-file.ts';
+import { IsolatedHosts, openIsolation } from './connections/isolated-hosts.ts';
+import type { ProcessNetwork } from './connections/process-network.ts';
+import { openSharedNetwork } from './connections/shared-network.ts';
+import { Keepers } from './keepers.ts';
+import { MemberDisks, mountDisks } from './member-disks.ts';
+import { ProcessPacer } from './pace.ts';
+import { ProcessTable } from './process-table.ts';
+import { UsedPathLog } from './used-paths.ts';
+
+export interface RunResources extends AsyncDisposable {
+  readonly clock: RealTimeClock;
+  readonly pace: ProcessPacer;
+  readonly gateway: Gateway;
+  readonly pageFile: PageFile;
+  readonly output: RealOutput;
+  readonly table: ProcessTable;
+  readonly network: ProcessNetwork;
+  readonly usedPaths: UsedPathLog;
+  /** Undefined unless the cluster has isolated disks. */
+  readonly disks: MemberDisks | undefined;
+  /** Resolves when no process is left. Their files exist until the resources are released. */
+  stopProcesses(): Promise<void>;
+}
+
+/** @throws QuorateError services/no-isolation, real/no-disk */
+export async function openResources(
+  scenario: ScenarioModel,
+  seed: number,
+  onLines: LineListener,
+): Promise<RunResources> {
+  const { cluster } = scenario;
+  if (cluster.disk.isolated) requireDiskSupport();
+  // A keeper creates its own directory, and could not explain a failure.
+  if (!cluster.network.isolated) checkTempDirectory();
+
+  await using stack = new AsyncDisposableStack();
+  const pageFile = stack.adopt(new PageFile(), close);
+  const clock = new RealTimeClock(inputSourceId(scenario, []), { onPause: () => gateway.flush() });
+  const gateway: Gateway = stack.adopt(
+    new Gateway((input) => clock.push(input), cluster.hosts),
+    close,
+  );
+
+  const pace = new ProcessPacer(clock);
+  const table = new ProcessTable();
+  const output = new RealOutput((error) => pace.holdFor(() => Promise.reject(error)), onLines);
+  const keepers = new Keepers({ cluster, clock, pace, table, output, pageFile });
+
+  const isolation = cluster.network.isolated && stack.adopt(await openIsolation(cluster), close);
+  const mounts =
+    cluster.disk.isolated && stack.adopt(await mountDisks(cluster, seed, isolation), close);
+
+  const context = { cluster, gateway, pace, table, keepers, disks: mounts };
+  const network = stack.adopt(
+    isolation ? await IsolatedHosts.open(context, isolation) : openSharedNetwork(context),
+    close,
+  );
+  const haltDisks = async () => mounts?.haltAll();
+  stack.defer(haltDisks);
+
+  const usedPaths = new UsedPathLog(table, network);
+  const disks = mounts && new MemberDisks(mounts, { cluster, pace, usedPaths });
+  gateway.on('diskCommand', (...command) => disks?.onCommand(...command));
+
+  const opened = stack.move();
+  return {
+    ...{ clock, pace, gateway, pageFile, output, table, network, usedPaths, disks },
+    async stopProcesses() {
+      await haltDisks();
+      await network.stop();
+    },
+    [Symbol.asyncDispose]: () => opened.disposeAsync(),
+  };
+}
+
+function close(resource: { close(): void | Promise<void> }): void | Promise<void> {
+  return resource.close();
+}
