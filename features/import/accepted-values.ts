@@ -1,7 +1,7 @@
 /** Replaces values that a cluster file would refuse as mistakes, but with which the real daemons run. */
 
 import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
-import type { ImportInput } from './input.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import { type SourceContents, withText } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 import { assume } from './wordings.ts';

@@ -6,10 +6,10 @@ import type { Span } from '../../core/plugin/values/source.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import type { ImportInput, ImportProblems } from '../source-files/input.ts';
 import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
 import type { DiscoveredHost } from './hosts.ts';
-import { CLUSTER_FILE, type ImportProblems } from './imported.ts';
-import type { ImportInput } from './input.ts';
+import { CLUSTER_FILE } from './imported.ts';
 import type { ConfLayers } from './layers.ts';
 import type { PluginChoice } from './plugins.ts';
 

@@ -3,8 +3,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { unique } from '../../core/base/util/lists.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import type { SourceFile } from './imported.ts';
-import type { ImportInput } from './input.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** A map from file name to text that records which files the plugins read, such as a list of workers. */

@@ -15,7 +15,7 @@ import {
 } from '../../core/plugin/declarations/releases.ts';
 import type { Statement } from '../../core/plugin/declarations/statement.ts';
 import { compareVersions, versionNumbers } from '../../core/simulator/host/release.ts';
-import type { ImportInput } from './input.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import type { SourceContents } from './reading.ts';
 import { assume } from './wordings.ts';
 

@@ -11,6 +11,10 @@ import { runningProducts } from '../../core/plugin/declarations/releases.ts';
 import { idOf, statementOf } from '../../core/plugin/declarations/statement.ts';
 import type { Files } from '../../core/scenario/load/files.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
+import type { ImportProblems } from '../source-files/input.ts';
+import { ImportInput } from '../source-files/input.ts';
+import { reportTooManyHosts } from '../source-files/size.ts';
+import { isUrl } from '../source-files/url.ts';
 import { withAcceptedValues } from './accepted-values.ts';
 import { describeAssumptions } from './assumptions.ts';
 import { podsOf } from './container-hosts.ts';
@@ -32,10 +36,8 @@ import {
   type Guess,
   type ImportedCluster,
   type ImportedHost,
-  type ImportProblems,
   type SourceFile,
 } from './imported.ts';
-import { ImportInput } from './input.ts';
 import {
   beginImport,
   completeFiles,
@@ -44,7 +46,7 @@ import {
   type Layout,
   placeDaemons,
 } from './layout.ts';
-import { formatAddress, isUrl, parseAddresses } from './live/address.ts';
+import { formatAddress, parseAddresses } from './live/address.ts';
 import { readRunningCluster, readSavedPages } from './live/running-cluster.ts';
 import { isInTexts } from './named-hosts.ts';
 import { buildSourcePatch } from './patch.ts';
@@ -55,7 +57,6 @@ import { remarksOnEntrypoints, remarksOnReleases } from './remarks.ts';
 import { restartPoliciesOf } from './restart-policies.ts';
 import { startCommands } from './scripts/project-scripts.ts';
 import { withStartScripts } from './scripts/start-scripts.ts';
-import { reportTooManyHosts } from './size.ts';
 import { assumptionsAt, isStandIn } from './stand-ins.ts';
 import { PluginCatalog } from './systems.ts';
 import { withUnstartedSystems } from './unstarted.ts';

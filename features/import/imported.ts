@@ -3,7 +3,7 @@
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import type { HostPlan, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Statement } from '../../core/plugin/declarations/statement.ts';
-import type { Problem, Span } from '../../core/plugin/values/source.ts';
+import type { Span } from '../../core/plugin/values/source.ts';
 import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import type { Pod } from './pods.ts';
@@ -115,11 +115,4 @@ export interface ChangedFile {
   /** The original text. Empty for a new file. */
   readonly before: string;
   readonly after: string;
-}
-
-/** Why the source cannot be imported. */
-export interface ImportProblems {
-  readonly problems: readonly Problem[];
-  /** The text of each file, keyed by the file name that `problems` use. */
-  readonly sources: ReadonlyMap<string, string>;
 }

@@ -3,6 +3,7 @@
  * result, and `quorate assess` runs it from memory. See docs/import.md for the sources.
  */
 
+export { isUrl, withoutCredentials } from '../source-files/url.ts';
 export {
   BROKEN_WITHOUT_FAULT,
   combinations,
@@ -28,7 +29,6 @@ export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
 export { CLUSTER_FILE } from './imported.ts';
-export { isUrl, withoutCredentials } from './live/address.ts';
 export { sourceForLoader } from './load-project.ts';
 export {
   type Pod,

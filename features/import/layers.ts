@@ -11,8 +11,8 @@ import { relativeReference } from '../../core/base/util/paths.ts';
 import type { MissingConf } from '../../core/plugin/declarations/define.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import type { HostRegistry } from './hosts.ts';
-import type { ImportInput } from './input.ts';
 import type { ConfFile } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 

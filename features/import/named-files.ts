@@ -12,9 +12,9 @@ import type {
   PluginDefinition,
 } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import type { DraftHostFiles, DraftLoader } from './draft.ts';
 import type { DiscoveredHost, HostRegistry } from './hosts.ts';
-import type { ImportInput } from './input.ts';
 import type { ConfFile, Mount, SourceContents, StartedContainer } from './reading.ts';
 import { servicesOf } from './stand-ins.ts';
 import type { PluginCatalog } from './systems.ts';

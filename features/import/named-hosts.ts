@@ -4,13 +4,8 @@ import { isIPv4 } from 'node:net';
 import { groupBy } from '../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
 import type { ImportSource, NamedHost, RackedHost } from '../../core/plugin/declarations/define.ts';
-import {
-  type DiscoveredHost,
-  type HostRegistry,
-  LOCALHOST,
-  shortName,
-  validHostName,
-} from './hosts.ts';
+import { LOCALHOST, validHostName } from '../source-files/host-names.ts';
+import { type DiscoveredHost, type HostRegistry, shortName } from './hosts.ts';
 import { assume } from './wordings.ts';
 
 /** The host name to use if the files mention no host but `localhost`. */

@@ -1,9 +1,10 @@
 /** Applies key edits to copies of the user's own source files. */
 
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
+import type { EditedFiles } from '../source-files/document.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import type { Patch } from './imported.ts';
-import type { ImportInput } from './input.ts';
-import type { EditedFiles, SourceContents } from './reading.ts';
+import type { SourceContents } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
 export function buildSourcePatch(

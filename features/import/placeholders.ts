@@ -6,8 +6,8 @@
 import { basename } from 'node:path';
 import { compact } from '../../core/base/util/lists.ts';
 import { stated } from '../../core/plugin/declarations/assumption.ts';
-import { LOCALHOST } from './hosts.ts';
-import { type ImportInput, isDockerfile } from './input.ts';
+import { LOCALHOST } from '../source-files/host-names.ts';
+import { type ImportInput, isDockerfile } from '../source-files/input.ts';
 import {
   ANY_PLACEHOLDER,
   type PlaceholderContext,

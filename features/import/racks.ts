@@ -15,9 +15,9 @@ import type {
   Topology,
 } from '../../core/plugin/declarations/define.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import { correctHosts } from './corrections.ts';
 import type { DiscoveredHost, HostRegistry } from './hosts.ts';
-import type { ImportInput } from './input.ts';
 import { assignAddresses } from './named-hosts.ts';
 import { ambiguousFiles, racksOfScript, type ScriptRacks, scriptFiles } from './script-racks.ts';
 import type { TopologyScript } from './scripts/topology-script.ts';

@@ -3,7 +3,7 @@
 import { basename, sep } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { ImportInput } from './input.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import { fileGeneratedFromTemplate } from './placeholders.ts';
 import type { SourceContents, SourceReader } from './reading.ts';
 import { readBlueprint } from './sources/blueprint.ts';

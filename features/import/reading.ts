@@ -9,7 +9,8 @@ import { basename, dirname } from 'node:path';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import type { Statement } from '../../core/plugin/declarations/statement.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
-import { type ImportInput, isDockerfile } from './input.ts';
+import type { EditedFiles } from '../source-files/document.ts';
+import { type ImportInput, isDockerfile } from '../source-files/input.ts';
 import type { Pod } from './pods.ts';
 import type { PluginCatalog } from './systems.ts';
 
@@ -169,11 +170,6 @@ export interface ConfFile {
 
 /** Sets a key in the user's files. Returns the reason if that is not possible. */
 export type KeySetter = (files: EditedFiles, key: string, value: string) => string | undefined;
-
-/** The user's files with the edits so far. */
-export interface EditedFiles {
-  change(path: string, change: (text: string) => string): void;
-}
 
 export function keySetterFor(
   systems: PluginCatalog,

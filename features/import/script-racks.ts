@@ -5,7 +5,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import { type Assumption, outside } from '../../core/plugin/declarations/assumption.ts';
 import type { Topology } from '../../core/plugin/declarations/define.ts';
 import type { Statement } from '../../core/plugin/declarations/statement.ts';
-import type { ImportInput } from './input.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import {
   isShellScript,
   likelyPaths,

@@ -15,8 +15,9 @@ import type { PluginDefinition } from '../../core/plugin/declarations/define.ts'
 import { idOf } from '../../core/plugin/declarations/statement.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
-import { LOCALHOST, shortName } from './hosts.ts';
-import type { ImportInput } from './input.ts';
+import { LOCALHOST } from '../source-files/host-names.ts';
+import type { ImportInput } from '../source-files/input.ts';
+import { shortName } from './hosts.ts';
 import { withDependencies } from './plugins.ts';
 import {
   type ConfFile,

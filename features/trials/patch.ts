@@ -7,8 +7,8 @@ import { isClusterName } from '../../core/scenario/named-clusters.ts';
 import { WHOLE_FILE } from '../../core/scenario/validate/origins.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import { detectLineEnding, replaceRange, setKey } from '../../core/stdlib/formats/edit-keys.ts';
-import { insertAt } from '../import/document.ts';
 import type { Patch } from '../import/index.ts';
+import { insertAt } from '../source-files/document.ts';
 
 /** Changes each key in the file that sets it. A new key goes in the configuration file or the YAML `conf` map. */
 export function patchCluster(

@@ -14,8 +14,8 @@ import {
   waitBeyondRisks,
 } from '../../../features/assess/comparison/policy.ts';
 import { deployedServices } from '../../../features/assess/scope.ts';
-import type { ImportProblems } from '../../../features/import/imported.ts';
 import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
+import type { ImportProblems } from '../../../features/source-files/input.ts';
 import { requireSessions } from '../../../features/trials/sessions.ts';
 import { resolveStartTimes, type StartTimes } from '../../../features/trials/start-times.ts';
 import type { UserCluster } from '../../../features/trials/target.ts';

@@ -3,6 +3,7 @@
 import { BlockList, isIP } from 'node:net';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { DaemonAddress } from '../../../core/plugin/declarations/published.ts';
+import { withoutCredentials } from '../../source-files/url.ts';
 
 export interface GivenAddress extends DaemonAddress {
   /** `user:password` for HTTP Basic. */
@@ -21,12 +22,7 @@ export interface ConnectTo {
 
 const DEFAULT_PORTS = { http: 80, https: 443, zk: 2181 } as const;
 const CONNECT_TO = /^(\[[^\]]*\]|[^:]*):(\d*):(\[[^\]]*\]|[^:]*):(\d*)$/;
-const SCHEME_AND_LOGIN = /^([a-z]+[:;]?\/+)?.*@/is;
-const QUERY = /\?.*/s;
 const COMMA_BEFORE_URL = /,(?=[a-z]+:\/\/)/i;
-const HOST_AND_PORT = /^[\w.-]+:\d+([/,]|$)/;
-const LOGIN_PREFIX = /^[^/\\]{2,}:.*@/;
-const MISTYPED_SCHEME = /^(https?|zk)[:;/]\//i;
 const ZOOKEEPER_SERVERS = /^zk:\/\/([^/@]*)(\/|$)/i;
 const USER_NAME_PARAMETER = /\buser\.name=[^&]*/;
 const MAX_PORT = 65_535;
@@ -35,21 +31,6 @@ const MAX_PORT = 65_535;
 const LINK_LOCAL_ADDRESSES = new BlockList();
 LINK_LOCAL_ADDRESSES.addSubnet('169.254.0.0', 16);
 LINK_LOCAL_ADDRESSES.addSubnet('fe80::', 10, 'ipv6');
-
-export function isUrl(text: string): boolean {
-  return /^[a-z][a-z\d]+:\/\//i.test(text);
-}
-
-/** Whether an argument that is no file was meant as a URL: `nn1:9870`, `user:password@nn1`, `http//nn1`. */
-export function isMistypedUrl(text: string): boolean {
-  return [HOST_AND_PORT, LOGIN_PREFIX, MISTYPED_SCHEME].some((pattern) => pattern.test(text));
-}
-
-/** An argument for a message. Drops all that may be a password or a token, however the URL is mistyped. */
-export function withoutCredentials(text: string): string {
-  if (!isUrl(text) && !isMistypedUrl(text)) return text;
-  return text.replace(SCHEME_AND_LOGIN, '$1').replace(QUERY, '');
-}
 
 /** Reads URLs that commas separate. In `zk://a:2181,b:2181`, the second has the scheme of the first. */
 export function parseAddresses(text: string): GivenAddress[] {

@@ -11,7 +11,8 @@ import type {
   NoAnswer,
   Question,
 } from '../../../core/plugin/declarations/published.ts';
-import { HostRegistry, validHostName } from '../hosts.ts';
+import { validHostName } from '../../source-files/host-names.ts';
+import { HostRegistry } from '../hosts.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { formatAddress } from './address.ts';
 import { type FoundDaemon, FoundDaemons, reportOf } from './found-daemons.ts';

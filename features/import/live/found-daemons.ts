@@ -7,7 +7,8 @@ import type {
   Member,
   NoAnswer,
 } from '../../../core/plugin/declarations/published.ts';
-import { type HostRegistry, shortName, validHostName } from '../hosts.ts';
+import { validHostName } from '../../source-files/host-names.ts';
+import { type HostRegistry, shortName } from '../hosts.ts';
 
 const OWN_HOST = /^(localhost(\.localdomain)?|127\.0\.0\.1|0\.0\.0\.0|::1?)$/i;
 

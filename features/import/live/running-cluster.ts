@@ -7,7 +7,7 @@ import type {
   DaemonAddress,
   DaemonReport,
 } from '../../../core/plugin/declarations/published.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import type { SourceContents, SourceHost } from '../reading.ts';
 import { readDirectory } from '../sources/directory.ts';
 import type { PluginCatalog } from '../systems.ts';

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import type { Ask, DaemonAddress, Question } from '../../../core/plugin/declarations/published.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { argvToShellLine } from '../sources/probe-command.ts';
 import { formatAddress } from './address.ts';
 

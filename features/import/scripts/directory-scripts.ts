@@ -7,7 +7,7 @@ import { basename, dirname, posix, resolve } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
-import { type ImportInput, isDockerfile } from '../input.ts';
+import { type ImportInput, isDockerfile } from '../../source-files/input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
 import { mayRunDaemon, type SourceContents, type SourceHost } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';

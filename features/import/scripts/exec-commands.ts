@@ -3,7 +3,7 @@
 import { basename, resolve } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import { stated } from '../../../core/plugin/declarations/assumption.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
 import type { SourceContents, SourceHost } from '../reading.ts';
 import { startedBy } from '../sources/container.ts';

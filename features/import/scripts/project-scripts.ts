@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
 import type { SourceContents } from '../reading.ts';
 import { startedBy } from '../sources/container.ts';

@@ -6,7 +6,7 @@
 import { posix } from 'node:path';
 import { compact } from '../../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import {
   type ConfFile,
   mayRunDaemon,

@@ -1,7 +1,7 @@
 /** Builds configuration files from an Ambari blueprint and its cluster template. */
 
-import type { DocumentNode } from '../document.ts';
-import type { ImportInput } from '../input.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import {
   type ConfFile,
   confFileFromKeys,

@@ -2,10 +2,10 @@
 
 import { compact, unique } from '../../../core/base/util/lists.ts';
 import { type Assumption, outside, stated } from '../../../core/plugin/declarations/assumption.ts';
+import { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { RESTART_POLICY } from '../assumptions.ts';
-import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
-import type { ImportInput } from '../input.ts';
 import type { KeySetter, SourceHost, SourceReader } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { Configurations, type HostGroup } from './blueprint-files.ts';

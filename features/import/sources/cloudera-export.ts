@@ -7,7 +7,7 @@
 
 import { compact, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { type Assumption, outside } from '../../../core/plugin/declarations/assumption.ts';
-import { DocumentNode } from '../document.ts';
+import { DocumentNode } from '../../source-files/document.ts';
 import { hostsOfGroup } from '../hosts.ts';
 import {
   type ConfFile,

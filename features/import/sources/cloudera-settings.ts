@@ -1,7 +1,7 @@
 /** Builds files from Cloudera Manager's settings. A "safety valve" is a setting whose value is a raw snippet of a file. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import type { DocumentNode } from '../document.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
 import { type ConfFile, confFileFromKeys, type LocatedValue } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { CANNOT_PATCH_CLOUDERA } from './cloudera.ts';

@@ -3,7 +3,7 @@
 import { basename, dirname } from 'node:path';
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { stated } from '../../../core/plugin/declarations/assumption.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import {
   type ConfFile,
   confFileFromKeys,

@@ -1,7 +1,7 @@
 /** The Dockerfile from which Compose builds the image of a service. */
 
 import { resolve } from 'node:path';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import type { BuiltVolumes } from '../reading.ts';
 import type { ComposeField, ComposeModel } from './compose-model.ts';
 import { readImageVolumes } from './dockerfile.ts';

@@ -1,6 +1,6 @@
 /** The arguments of a Compose service's container. */
 
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { readDockerfile } from './compose-build.ts';
 import type { ComposeField } from './compose-model.ts';
 import type { Argv } from './container-command.ts';

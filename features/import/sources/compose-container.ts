@@ -3,7 +3,7 @@
 import { basename, dirname, posix, sep } from 'node:path';
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import type { DocumentNode } from '../document.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
 import { type ConfFile, type Mount, readConfFile } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { readBuiltVolumes } from './compose-build.ts';

@@ -1,7 +1,7 @@
 /** Classifies every field of a Compose service, so that a field that affects a daemon is never silently ignored. */
 
 import { didYouMean } from '../../../core/plugin/values/names.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import type { ComposeField } from './compose-model.ts';
 
 const FOLLOWED = `build command configs container_name deploy domainname entrypoint env_file environment

@@ -3,8 +3,8 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import { DocumentNode } from '../document.ts';
-import type { ImportInput } from '../input.ts';
+import { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { readEnvFile } from './env-file.ts';
 
 /** The default Compose file names, in the order in which Compose looks for them. */

@@ -1,6 +1,6 @@
 /** Turns Compose services into hosts: one for each replica, or one for several services that share a network namespace. */
 
-import { replicaNames, validHostName } from '../hosts.ts';
+import { replicaNames, validHostName } from '../../source-files/host-names.ts';
 import type { ConfFile, SourceHost } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { serviceNamed } from './compose-container.ts';

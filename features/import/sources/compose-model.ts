@@ -3,8 +3,8 @@
 import { basename, dirname, resolve } from 'node:path';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import { DocumentNode } from '../document.ts';
-import type { ImportInput } from '../input.ts';
+import { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { interpolate, readEnvFile, type VariableLookup } from './env-file.ts';
 
 /** Matches a `${` that starts neither `${NAME}` nor a form with an operator, such as `${NAME:-x}`. */

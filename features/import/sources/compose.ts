@@ -10,7 +10,7 @@ import { compact } from '../../../core/base/util/lists.ts';
 import { outside } from '../../../core/plugin/declarations/assumption.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { mayRunDaemon, type SourceContents, type SourceReader } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { findProjects, type Project } from './compose-files.ts';

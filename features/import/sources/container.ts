@@ -6,11 +6,11 @@ import { type Assumption, stated } from '../../../core/plugin/declarations/assum
 import type { Container } from '../../../core/plugin/declarations/define.ts';
 import type { ImageKey } from '../../../core/plugin/declarations/importing.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
+import type { EditedFiles } from '../../source-files/document.ts';
 import {
   type BuiltVolumes,
   type ConfFile,
   confFileFromKeys,
-  type EditedFiles,
   type KeySetter,
   type LocatedValue,
   type Mount,

@@ -2,8 +2,8 @@
 
 import { basename, dirname, join } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { shortName } from '../hosts.ts';
-import type { ImportInput } from '../input.ts';
 import {
   type ConfFile,
   keySetterFor,

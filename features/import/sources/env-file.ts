@@ -5,7 +5,7 @@ import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { syntheticSpan } from '../../../core/scenario/load/plain.ts';
 import { Sources } from '../../../core/scenario/load/sources.ts';
 import { detectLineEnding, replaceRange } from '../../../core/stdlib/formats/edit-keys.ts';
-import type { ImportInput } from '../input.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import type { SourceReader } from '../reading.ts';
 import { containerFiles, createEnvironmentKeySetter, type Variable } from './container.ts';
 import { readDirectory } from './directory.ts';

@@ -16,9 +16,10 @@ import {
   stated,
 } from '../../../core/plugin/declarations/assumption.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
+import { LOCALHOST } from '../../source-files/host-names.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { combineAlternatives } from '../assumptions.ts';
-import { LOCALHOST, shortName } from '../hosts.ts';
-import type { ImportInput } from '../input.ts';
+import { shortName } from '../hosts.ts';
 import { type ConfFile, keySetterFor, type SourceContents } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { assume } from './wordings.ts';

@@ -3,8 +3,8 @@
 import { basename, dirname, sep } from 'node:path';
 import { compact, unique } from '../../../core/base/util/lists.ts';
 import { type Assumption, outside, stated } from '../../../core/plugin/declarations/assumption.ts';
-import { DocumentNode } from '../document.ts';
-import type { ImportInput } from '../input.ts';
+import { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { nameOf, namespaceOf, shareNamespace } from './kubernetes-pod.ts';
 import { assume } from './wordings.ts';

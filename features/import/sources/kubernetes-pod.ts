@@ -1,7 +1,7 @@
 /** The containers of a pod, with the variables and files that ConfigMaps and Secrets give them. */
 
 import { basename, posix } from 'node:path';
-import type { DocumentNode } from '../document.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
 import { type ConfFile, lastOfEachName, type Mount } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ContainerSpec, Variable } from './container.ts';

@@ -1,7 +1,7 @@
 /** How Kubernetes replaces the pods of a workload: address, name in DNS, order and probes. */
 
 import { compact } from '../../../core/base/util/lists.ts';
-import type { DocumentNode } from '../document.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
 import type { Pod, Readiness, Workload } from '../pods.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { type ContainerSpec, mainDaemon } from './container.ts';

@@ -1,7 +1,7 @@
 /** Models each Kubernetes Service as a DNS name for the pods that it selects. */
 
-import type { DocumentNode } from '../document.ts';
-import type { ImportInput } from '../input.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import type { ConfFile, SourceHost } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { nameOf, shareNamespace } from './kubernetes-pod.ts';

@@ -1,7 +1,8 @@
 /** Turns one Kubernetes workload into hosts and their files. Its manifest is called the "owner" of its pods. */
 
-import type { DocumentNode } from '../document.ts';
-import { DEFAULT_GROUP_SIZE, replicaNames } from '../hosts.ts';
+import type { DocumentNode } from '../../source-files/document.ts';
+import { replicaNames } from '../../source-files/host-names.ts';
+import { DEFAULT_GROUP_SIZE } from '../hosts.ts';
 import { type ConfFile, lastOfEachName, type SourceHost } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import {

@@ -15,9 +15,9 @@ import {
   weighedAsGuess,
 } from '../../../core/plugin/declarations/assumption.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
-import { DocumentNode } from '../document.ts';
+import { DocumentNode } from '../../source-files/document.ts';
+import type { ImportInput } from '../../source-files/input.ts';
 import { DEFAULT_GROUP_SIZE } from '../hosts.ts';
-import type { ImportInput } from '../input.ts';
 import { type ConfFile, mayRunDaemon, type SourceReader } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import {

@@ -4,13 +4,13 @@ import { existsSync } from 'node:fs';
 import { unique } from '../../../core/base/util/lists.ts';
 import { isSameJson } from '../../../core/base/util/records.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
-import { replicaNames, validHostName } from '../../import/hosts.ts';
 import { argvOf } from '../../import/sources/compose-command.ts';
 import { environmentOf } from '../../import/sources/compose-container.ts';
 import type { ComposeField, ComposeModel } from '../../import/sources/compose-model.ts';
 import { millisOf } from '../../import/sources/compose-restart.ts';
 import { isInProfiles, namesOf } from '../../import/sources/compose-services.ts';
 import { interpolate } from '../../import/sources/env-file.ts';
+import { replicaNames, validHostName } from '../../source-files/host-names.ts';
 import { checkChoice, checkKeys, checkNetworks, refuse } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
 import type {

@@ -6,9 +6,9 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { ImportInput } from '../../../features/import/input.ts';
 import { readSource } from '../../../features/import/read-source.ts';
 import { PluginCatalog } from '../../../features/import/systems.ts';
+import { ImportInput } from '../../../features/source-files/input.ts';
 import { folderWith, site, type Texts } from './support.ts';
 
 const PATH = [resolve('.cache/docker-compose/bin'), process.env.PATH].join(delimiter);

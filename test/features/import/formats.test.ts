@@ -4,10 +4,10 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { ImportInput } from '../../../features/import/input.ts';
 import { fillInPlaceholders } from '../../../features/import/placeholders.ts';
 import { readSource } from '../../../features/import/read-source.ts';
 import { PluginCatalog } from '../../../features/import/systems.ts';
+import { ImportInput } from '../../../features/source-files/input.ts';
 import { folderWith, imported, site, type Texts } from './support.ts';
 
 const systems = await PluginCatalog.load();

@@ -30,8 +30,8 @@ import {
   pathForAppending,
   writeOutput,
 } from '../../../../core/base/output/outputs.ts';
-import { ImportInput } from '../../../../features/import/input.ts';
 import { RECORDING_FORMAT, Recorder } from '../../../../features/live/recording/recording.ts';
+import { ImportInput } from '../../../../features/source-files/input.ts';
 import { PROJECT } from '../../../cli/output/writers.ts';
 import { quorate } from '../../../support/cli.ts';
 import { NO_POSIX } from '../../../support/system.ts';

@@ -20,7 +20,7 @@ import type { Files } from '../../core/scenario/load/files.ts';
 import { syntheticSpan } from '../../core/scenario/load/plain.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
-import { isMistypedUrl, isUrl, withoutCredentials } from './live/address.ts';
+import { isMistypedUrl, isUrl, withoutCredentials } from './url.ts';
 
 const MAX_FILES = 20_000;
 /** Larger files are not read. The limit is well above the few megabytes of a large cluster's export. */
@@ -36,6 +36,13 @@ const NO_FILES: DiskListing = {
   unreadable: [],
   isPlain: false,
 };
+
+/** Why the source cannot be imported. */
+export interface ImportProblems {
+  readonly problems: readonly Problem[];
+  /** The text of each file, keyed by the file name that `problems` use. */
+  readonly sources: ReadonlyMap<string, string>;
+}
 
 interface InputOptions extends Pick<Corrections, 'onlyStarted'> {
   readonly files?: Files | undefined;

@@ -1,7 +1,7 @@
 /** Reports a source with more hosts than a cluster may have, at the place where it has them. */
 
 import type { Span } from '../../core/plugin/values/source.ts';
-import { TooManyHosts } from './hosts.ts';
+import { TooManyHosts } from './host-names.ts';
 import type { ImportInput } from './input.ts';
 
 /** Reports a `TooManyHosts` error as a problem in the source. Rethrows any other error. */

@@ -29,6 +29,11 @@ const SIMPLE_WORD = /^[A-Za-z][\w./=-]*$/;
 const YAML_KEYWORD = /^(true|false|yes|no|on|off|null|y|n)$/i;
 const MAX_GAP_LENGTH = 200;
 
+/** The user's files with the edits so far. */
+export interface EditedFiles {
+  change(path: string, change: (text: string) => string): void;
+}
+
 /** A YAML or JSON node. A missing node, or one of the wrong type, reads as empty, so callers need no checks. */
 export class DocumentNode {
   private constructor(
