@@ -2,8 +2,10 @@
 
 import { relative, resolve } from 'node:path';
 import { Document, isMap, isSeq, parse, visit } from 'yaml';
+import { roleIndex } from '../core/plugin/loading/registry.ts';
 import { sh } from '../core/plugin/values/shell-words.ts';
 import { CLUSTER_FILE, type ImportProblems } from '../features/import/index.ts';
+import { PluginCatalog } from '../features/import/systems.ts';
 import {
   type ConvertedProject,
   convertCompose,
@@ -22,7 +24,7 @@ import {
 } from './init-real-service.ts';
 import { type Replacement, relativeToCwd, templateFiles } from './scaffold.ts';
 
-export { runsHadoop } from '../features/services/from-compose/convert.ts';
+export { runsHadoop } from '../features/import/sources/compose/runs-hadoop.ts';
 
 const MAX_FLOW_LENGTH = 90;
 const WRITES_SCENARIO = 'writes.yaml';
@@ -40,7 +42,9 @@ export async function composeProject(
   common: readonly Replacement[],
 ): Promise<ComposeProject | ImportProblems> {
   const starter = (name: string) => parse(starterCluster({ name })).programs;
-  const converted = await convertCompose(path, resolve(into), starter);
+  const { registry } = await PluginCatalog.load();
+  const roleNames = [...roleIndex(registry.roles).keys()];
+  const converted = convertCompose(path, resolve(into), { starter, roleNames });
   if ('problems' in converted) return converted;
 
   const { cluster, members, loaded, clientHost } = converted;

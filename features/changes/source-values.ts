@@ -7,7 +7,7 @@ import { currentKeyName } from '../../core/plugin/keys/configuration-keys.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { readHadoopXml } from '../../core/stdlib/formats/hadoop-xml.ts';
 import { readProperties } from '../../core/stdlib/formats/properties.ts';
-import { interpolate } from '../import/index.ts';
+import { interpolate } from '../compose/variables.ts';
 import { normalizedScript } from './script-outline.ts';
 
 export interface SourceValue {

@@ -28,6 +28,7 @@ export {
 export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
+export type { ImportProblems } from '../source-files/input.ts';
 export { CLUSTER_FILE } from './imported.ts';
 export { sourceForLoader } from './load-project.ts';
 export {
@@ -43,6 +44,5 @@ export {
   unrackedDaemons,
 } from './racks.ts';
 export { racksOfScript, type ScriptRacks } from './script-racks.ts';
-export { interpolate } from './sources/env-file.ts';
 export { assumedNames, isStandIn, servicesOf, standInsNamedIn, standInsOf } from './stand-ins.ts';
 export { isReleasedText } from './upgrade-sentences.ts';

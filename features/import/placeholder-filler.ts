@@ -2,8 +2,8 @@
 
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { keepOnlyNewlines } from '../../report/redaction/text-edits.ts';
+import type { VariableLookup } from '../compose/variables.ts';
 import type { ConfFile, SourceHost } from './reading.ts';
-import type { VariableLookup } from './sources/env-file.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** Placeholders that Hadoop itself fills in from the daemon's environment. */

@@ -56,7 +56,6 @@ const DATA_CONSTANTS: Readonly<Record<string, readonly string[]>> = {
   'report/redaction/secret-mask.ts': ['IDENTIFIERS', 'TEXT_FIELDS', 'COMMON_WORDS'],
   'core/scenario/misspelt-command.ts': ['SHELL_WORDS'],
   'core/workers/built-in-objects.ts': ['NAMESPACES'],
-  'features/import/sources/compose-fields.ts': ['FOLLOWED', 'WITHOUT_EFFECT'],
 };
 
 export function isWording(literal: Literal): boolean {

@@ -5,7 +5,7 @@ import { unique } from '../../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { Container } from '../../../core/plugin/declarations/define.ts';
 import type { ImageKey } from '../../../core/plugin/declarations/importing.ts';
-import type { Span } from '../../../core/plugin/values/source.ts';
+import type { Variable } from '../../compose/variables.ts';
 import type { EditedFiles } from '../../source-files/document.ts';
 import {
   type BuiltVolumes,
@@ -21,13 +21,6 @@ import {
 import type { PluginCatalog } from '../systems.ts';
 import { type Argv, simpleCommands } from './container-command.ts';
 import { assume } from './wordings.ts';
-
-export interface Variable {
-  readonly value: string;
-  at?(): Span;
-  /** Sets this variable, or adds another one in the same place. */
-  set(files: EditedFiles, name: string, value: string): void;
-}
 
 export interface ContainerSpec {
   /** The name of the Compose service or Kubernetes workload, followed by the container's own names and aliases. */

@@ -1,10 +1,11 @@
 /** The containers of a pod, with the variables and files that ConfigMaps and Secrets give them. */
 
 import { basename, posix } from 'node:path';
+import type { Variable } from '../../compose/variables.ts';
 import type { DocumentNode } from '../../source-files/document.ts';
 import { type ConfFile, lastOfEachName, type Mount } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
-import type { ContainerSpec, Variable } from './container.ts';
+import type { ContainerSpec } from './container.ts';
 import { visibleFiles } from './mounts.ts';
 
 type Store = 'ConfigMap' | 'Secret';

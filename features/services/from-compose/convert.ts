@@ -3,25 +3,17 @@
 import { dirname, join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { unique } from '../../../core/base/util/lists.ts';
-import { roleIndex } from '../../../core/plugin/loading/registry.ts';
-import { findProjects, type Project } from '../../import/sources/compose-files.ts';
-import { ComposeModel } from '../../import/sources/compose-model.ts';
-import { startedServices } from '../../import/sources/compose-services.ts';
-import { PluginCatalog } from '../../import/systems.ts';
+import { ComposeProject } from '../../compose/project.ts';
+import { findNamedProject } from '../../compose/project-files.ts';
 import type { ImportProblems } from '../../source-files/input.ts';
 import { ImportInput } from '../../source-files/input.ts';
 import { reportTooManyHosts } from '../../source-files/size.ts';
-import type { StarterPrograms } from './known-services.ts';
 import { convertPrograms, freeName, type ProgramContext, type ProgramGroup } from './programs.ts';
 import { readServices } from './read-services.ts';
 import type { Remark } from './remarks.ts';
 import { DotenvSecrets } from './secrets.ts';
 import { type Plain, pathFrom, withoutEmpty } from './settings.ts';
 import { convertStages, FORMING_STAGE } from './stages.ts';
-
-const HADOOP_IMAGE = /(?<![a-z])(hadoop|hdfs|hbase)/;
-const HADOOP_FILE = /-site\.xml$/;
-const ZOOKEEPER_ROLE = 'QuorumPeerMain';
 
 export interface ConvertedProject {
   readonly files: readonly string[];
@@ -36,43 +28,25 @@ export interface ConvertedProject {
   readonly remarks: readonly Remark[];
 }
 
-/** Whether the project runs HDFS, YARN or HBase, which are simulated. ZooKeeper alone often serves another system. */
-export async function runsHadoop(path: string): Promise<boolean> {
-  const input = new ImportInput(path);
-  const { files, directory } = findProject(input);
-  const model = new ComposeModel(input, files, directory);
-  const { started } = startedServices(model, await PluginCatalog.load());
-
-  return started.some(
-    ({ daemons, container: { spec } }) =>
-      daemons.roles.some((role) => role !== ZOOKEEPER_ROLE) ||
-      HADOOP_IMAGE.test(spec.image) ||
-      (Boolean(daemons.likely?.length) && spec.mounted.some(({ name }) => HADOOP_FILE.test(name))),
-  );
-}
-
 /**
  * @param path a Compose file, or a directory with the files that `docker compose` would use there
  * @param into the absolute path of the new project
  * @throws QuorateError import/no-such-path, import/no-compose-file
  */
-export async function convertCompose(
+export function convertCompose(
   path: string,
   into: string,
-  starter: StarterPrograms,
-): Promise<ConvertedProject | ImportProblems> {
+  { starter, roleNames }: Pick<ProgramContext, 'starter' | 'roleNames'>,
+): ConvertedProject | ImportProblems {
   const input = new ImportInput(path);
-  const { files, directory } = findProject(input);
+  const { files, directory } = findNamedProject(input);
   const dotenv = join(dirname(files[0]!), '.env');
-  const model = new ComposeModel(input, files, directory);
-  const secrets = new DotenvSecrets(model, dotenv);
-
-  const { registry } = await PluginCatalog.load();
-  const roleNames = [...roleIndex(registry.roles).keys()];
+  const project = new ComposeProject(input, { files, directory });
+  const secrets = new DotenvSecrets(dotenv);
 
   try {
     const converted = convert({
-      model,
+      project,
       secrets,
       remarks: [],
       places: { into, dotenv },
@@ -88,19 +62,8 @@ export async function convertCompose(
   return { problems: input.problems, sources: input.sources.texts };
 }
 
-function findProject(input: ImportInput): Pick<Project, 'files' | 'directory'> {
-  const { file, directory, path } = input;
-  if (file) return { files: [file], directory };
-
-  const project = findProjects(input).find(
-    (found) => found.isDefault && found.directory === directory,
-  );
-  if (!project) throw new QuorateError('import/no-compose-file', { path });
-  return project;
-}
-
 function convert(context: ProgramContext): Omit<ConvertedProject, 'files'> | undefined {
-  const { model, remarks } = context;
+  const { project, remarks } = context;
   const services = readServices(context);
   if (services.every(({ isJob }) => isJob)) return undefined;
 
@@ -118,7 +81,7 @@ function convert(context: ProgramContext): Omit<ConvertedProject, 'files'> | und
     services: [first],
   } of unloaded)
     remarks.push({ code: 'other-workload', subject: first!.name, at: first!.at });
-  remarks.push(...[...model.unset].map((subject): Remark => ({ code: 'unset', subject })));
+  remarks.push(...[...project.unset].map((subject): Remark => ({ code: 'unset', subject })));
 
   const isFormed = stages[FORMING_STAGE].length > 0;
   const programs = groups.map((group) => [

@@ -8,8 +8,8 @@ import { unique } from '../../../core/base/util/lists.ts';
 import type { RemarkCode } from './remarks.ts';
 import {
   argvOfService,
-  type ComposeService,
   type Conversion,
+  type ConvertedService,
   hostNames,
   repositoryName,
 } from './service.ts';
@@ -19,7 +19,7 @@ import { joinCommand, type Plain } from './settings.ts';
 export type StarterPrograms = (name: string) => Readonly<Record<string, Plain>>;
 
 export interface Members {
-  readonly services: readonly ComposeService[];
+  readonly services: readonly ConvertedService[];
   /** For each service: see {@link describingText}. */
   readonly texts: readonly string[];
   /** The same for the whole project, since a job may be what joins the members. */
@@ -35,7 +35,7 @@ export interface KnownSetup {
   /** The programs that the workload and `forming` run, by name. */
   readonly clients?: Readonly<Record<string, Plain>>;
   /** The service whose variables the clients need. */
-  readonly loginOf?: ComposeService | undefined;
+  readonly loginOf?: ConvertedService | undefined;
   /** Commands for a client's host, after which the service takes writes. */
   readonly forming?: readonly string[];
   readonly remark?: RemarkCode | undefined;
@@ -210,7 +210,10 @@ const MONGODB: KnownService = {
 /** A Sentinel's command may match Redis's pattern too, so it comes first. */
 const KNOWN_SERVICES = [ETCD, SENTINEL, REDIS, POSTGRES, MONGODB];
 
-export function findKnownService(service: ComposeService, text: string): KnownService | undefined {
+export function findKnownService(
+  service: ConvertedService,
+  text: string,
+): KnownService | undefined {
   const repository = repositoryName(service.image);
   const argv = argvOfService(service);
   const isDefaultServer = argv.length === 0 || argv[0]!.startsWith('-');
@@ -235,7 +238,10 @@ function withOwnCollection<T>(programs: T): T {
 }
 
 /** A service's command, its variables, and the mounted files that they name. It is only searched, never written. */
-export function describingText(service: ComposeService, { model, secrets }: Conversion): string {
+export function describingText(
+  service: ConvertedService,
+  { project, secrets }: Conversion,
+): string {
   const argv = [...argvOfService(service), ...(service.healthcheck?.argv ?? [])];
   const line = secrets.fill(argv.join(' '));
   const words = line.split(/[\s"';=]+/);
@@ -248,7 +254,7 @@ export function describingText(service: ComposeService, { model, secrets }: Conv
   );
 
   const files = unique([...namedFiles, ...service.envFiles]).map(
-    (path) => model.input.text(path) ?? '',
+    (path) => project.input.text(path) ?? '',
   );
   const variables = Object.entries(service.env).map((pair) => secrets.fill(pair.join('=')));
   return [line, ...variables, ...files.map(withoutComments)].join('\n');

@@ -10,7 +10,7 @@ import {
   type StarterPrograms,
   setUpKnownService,
 } from './known-services.ts';
-import { type ComposeService, type Conversion, repositoryName } from './service.ts';
+import { type Conversion, type ConvertedService, repositoryName } from './service.ts';
 import {
   formatMillis,
   inImage,
@@ -26,7 +26,7 @@ const MIN_READY_WITHIN_MS = 120_000;
 
 export interface ProgramGroup {
   readonly name: string;
-  readonly services: readonly ComposeService[];
+  readonly services: readonly ConvertedService[];
   readonly known: KnownSetup | undefined;
   /** Its entry under `programs`. */
   readonly keys: Plain;
@@ -48,7 +48,7 @@ export interface ProgramContext extends Conversion {
 }
 
 export function convertPrograms(
-  services: readonly ComposeService[],
+  services: readonly ConvertedService[],
   context: ProgramContext,
 ): ConvertedPrograms {
   const known = setUpKnownServices(services, context);
@@ -57,7 +57,7 @@ export function convertPrograms(
     Object.assign(clients, clientsOf(setup, members, context.places));
 
   const takenNames = [...SELECTOR_KEYWORDS, ...context.roleNames, ...Object.keys(clients)];
-  const keyOf = (service: ComposeService) =>
+  const keyOf = (service: ConvertedService) =>
     known.get(service)?.program ??
     JSON.stringify(
       service.isJob ? service.name : [stemOf(service), service.image, pollOf(service)],
@@ -94,21 +94,21 @@ export function convertPrograms(
 
 interface KnownMembers {
   readonly program: string;
-  readonly members: readonly ComposeService[];
+  readonly members: readonly ConvertedService[];
   readonly setup: KnownSetup;
 }
 
 function setUpKnownServices(
-  services: readonly ComposeService[],
+  services: readonly ConvertedService[],
   context: ProgramContext,
-): Map<ComposeService, KnownMembers> {
+): Map<ConvertedService, KnownMembers> {
   const { remarks, starter } = context;
   const textOf = new Map(services.map((service) => [service, describingText(service, context)]));
   const projectText = [...textOf.values()].join('\n');
-  const kindOf = (service: ComposeService): KnownService | undefined =>
+  const kindOf = (service: ConvertedService): KnownService | undefined =>
     service.isJob ? undefined : findKnownService(service, textOf.get(service)!);
 
-  const known = new Map<ComposeService, KnownMembers>();
+  const known = new Map<ConvertedService, KnownMembers>();
   for (const kind of unique(services.flatMap((service) => kindOf(service) ?? []))) {
     const members = services.filter((service) => kindOf(service) === kind);
     const texts = members.map((service) => textOf.get(service)!);
@@ -124,7 +124,7 @@ function setUpKnownServices(
 
 function clientsOf(
   { clients = {}, loginOf }: KnownSetup,
-  [first]: readonly ComposeService[],
+  [first]: readonly ConvertedService[],
   places: Places,
 ): Record<string, Plain> {
   const { env, 'env-file': envFiles } = loginOf ? settingsOf([loginOf], places) : ({} as Plain);
@@ -138,7 +138,7 @@ function clientsOf(
 }
 
 /** Members whose healthchecks differ only in their own name can share a poll. */
-function pollOf({ healthcheck, hosts }: ComposeService): string | undefined {
+function pollOf({ healthcheck, hosts }: ConvertedService): string | undefined {
   const [host, replica] = hosts;
   const generalized = (word: string) =>
     word.replace(HOST_LIKE, (name) => (name === host!.name && !replica ? '${{ host }}' : name));
@@ -146,7 +146,7 @@ function pollOf({ healthcheck, hosts }: ComposeService): string | undefined {
 }
 
 /** Only the exit status counts, so any answer means healthy. Docker's `interval` would only make a test slower. */
-function healthKeys(service: ComposeService): Plain | undefined {
+function healthKeys(service: ConvertedService): Plain | undefined {
   if (!service.healthcheck) return undefined;
   const timeout = formatMillis(service.healthcheck.timeoutMs);
   return {
@@ -155,7 +155,7 @@ function healthKeys(service: ComposeService): Plain | undefined {
   };
 }
 
-function healthProgram(services: readonly ComposeService[], places: Places): Plain {
+function healthProgram(services: readonly ConvertedService[], places: Places): Plain {
   const [shared, ...others] = services.map(pollOf);
   const hosts = services.flatMap((service) =>
     pollOf(service) === shared
@@ -168,12 +168,12 @@ function healthProgram(services: readonly ComposeService[], places: Places): Pla
 }
 
 /** Returns `consul-server` for `consul-server2`. */
-function stemOf({ name }: ComposeService): string {
+function stemOf({ name }: ConvertedService): string {
   return name.replace(/\d+/g, '');
 }
 
 /** A stem such as the `n` of `n1` says less than the image does. */
-function programName(service: ComposeService): string {
+function programName(service: ConvertedService): string {
   const stem = service.isJob ? service.name : stemOf(service);
   const text = /[a-z]{2}/i.test(stem) ? stem : repositoryName(service.image);
   const parts = text.match(/[a-z][a-z\d]*/gi) ?? ['service'];

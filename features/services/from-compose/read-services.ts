@@ -4,19 +4,17 @@ import { existsSync } from 'node:fs';
 import { unique } from '../../../core/base/util/lists.ts';
 import { isSameJson } from '../../../core/base/util/records.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
-import { argvOf } from '../../import/sources/compose-command.ts';
-import { environmentOf } from '../../import/sources/compose-container.ts';
-import type { ComposeField, ComposeModel } from '../../import/sources/compose-model.ts';
-import { millisOf } from '../../import/sources/compose-restart.ts';
-import { isInProfiles, namesOf } from '../../import/sources/compose-services.ts';
-import { interpolate } from '../../import/sources/env-file.ts';
+import { CONDITIONS } from '../../compose/keys/dependencies.ts';
+import { TEST_FORMS } from '../../compose/keys/healthcheck.ts';
+import { checkChoice, type ServiceKey } from '../../compose/keys/known.ts';
+import type { ComposeService } from '../../compose/service.ts';
 import { replicaNames, validHostName } from '../../source-files/host-names.ts';
-import { checkChoice, checkKeys, checkNetworks, refuse } from './keys.ts';
+import { checkKeys, checkNetworks, refuse } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
 import type {
   ComposeHost,
-  ComposeService,
   Conversion,
+  ConvertedService,
   Dependency,
   Healthcheck,
 } from './service.ts';
@@ -24,83 +22,68 @@ import { checkSharedVolumes, readVolumes } from './volumes.ts';
 
 const JOB_NAME =
   /(^|[-_.])(init|initiali[sz]e|initiate|setup|bootstrap|migrate|migrations?|seed|create)($|[-_.\d])/i;
-const TEST_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
-const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
 const HAS_PLACEHOLDER = 'contains `${{`, which begins a placeholder in a cluster file';
 const NO_REFERENCE =
   'has a private value to which a cluster file cannot refer: one that Compose splits into words, or one from another file than .env';
-const HEALTHCHECK_DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3 };
 
-/** Reports what stops the conversion to the model's input. @throws TooManyHosts */
-export function readServices(conversion: Conversion): ComposeService[] {
-  const { model, remarks } = conversion;
-  const active = new Map<string, ComposeField>();
-  for (const [name, field] of model.services) {
-    if (!field.isMap)
-      model.input.report('import/syntax', { why: `\`${name}\` is no map` }, field.keyAt());
-    else if (!isInProfiles(model, field))
-      remarks.push({ code: 'inactive', subject: name, at: field.keyAt() });
-    else if (replicaCount(field) !== 0) active.set(name, field);
+/** Reports what stops the conversion to the project's input. @throws TooManyHosts */
+export function readServices(conversion: Conversion): ConvertedService[] {
+  const { project, remarks } = conversion;
+  const active: ComposeService[] = [];
+  for (const service of project.services) {
+    const { name, nameAt: at } = service;
+    if (!service.isWellFormed)
+      project.input.report('import/syntax', { why: `\`${name}\` is no map` }, at);
+    else if (!service.isActive) remarks.push({ code: 'inactive', subject: name, at });
+    else if (service.replicas !== 0) active.push(service);
   }
 
-  const fields = [...active.values()];
-  for (const field of fields) checkKeys(field, conversion);
-  checkNetworks(fields, conversion);
-  checkSharedVolumes(fields, conversion);
+  for (const service of active) checkKeys(service, conversion);
+  checkNetworks(active, conversion);
+  checkSharedVolumes(active, conversion);
 
-  return [...active.keys()].map((name) => readService(name, active, conversion));
+  return active.map((service) => readService(service, active, conversion));
 }
 
 function readService(
-  name: string,
-  active: ReadonlyMap<string, ComposeField>,
+  service: ComposeService,
+  active: readonly ComposeService[],
   conversion: Conversion,
-): ComposeService {
-  const field = active.get(name)!;
-  const [entrypoint, command] = ['entrypoint', 'command'].map((key) =>
-    field.get(key).exists
-      ? readWords(field, key, (service) => argvOf(service.get(key)), conversion)
-      : undefined,
+): ConvertedService {
+  const { name, nameAt: at } = service;
+  const [entrypoint, command] = (['entrypoint', 'command'] as const).map((key) =>
+    service.has(key) ? readWords(service, key, (read) => read[key]!, conversion) : undefined,
   );
   const argv = [...(entrypoint ?? []), ...(command ?? [])].map((word) =>
     conversion.secrets.fill(word),
   );
   if (validHostName(name) === `host-${name}`)
-    conversion.remarks.push({ code: 'renamed', subject: name, at: field.keyAt() });
-
-  const secretFiles = field.get('secrets').items.flatMap((grant) => {
-    const file = conversion.model.root.get(
-      'secrets',
-      grant.text ?? grant.get('source').text ?? '',
-      'file',
-    );
-    return file.exists ? file.path : [];
-  });
+    conversion.remarks.push({ code: 'renamed', subject: name, at });
 
   return {
     name,
-    at: field.keyAt(),
-    image: imageOf(name, field, conversion.model),
-    hosts: hostsOf(name, field, conversion.model),
+    at,
+    secretFiles: service.grants('secrets').flatMap(({ file }) => file?.path ?? []),
+    image: service.requireImage(),
+    hosts: hostsOf(service, conversion),
     entrypoint,
     command,
-    user: field.get('user').text || undefined,
-    workdir: field.get('working_dir').text || undefined,
-    env: readEnvironment(field, conversion),
-    envFiles: readEnvFiles(field, conversion),
-    volumes: readVolumes(field, argv, conversion),
-    secretFiles,
-    healthcheck: readHealthcheck(field, conversion),
-    dependencies: readDependencies(field, active, conversion),
-    isJob: isJob(name, active, conversion),
+    user: service.user,
+    workdir: service.workingDirectory,
+    env: readEnvironment(service, conversion),
+    envFiles: readEnvFiles(service, conversion),
+    volumes: readVolumes(service, argv, conversion),
+    healthcheck: readHealthcheck(service, conversion),
+    dependencies: readDependencies(service, active, conversion),
+    isJob: isJob(service, active, conversion),
   };
 }
 
 /** Reads the words of a service's key, with references in the place of the values of .env. */
 function readWords(
-  service: ComposeField,
-  key: string,
-  read: (service: ComposeField) => string[],
+  service: ComposeService,
+  key: ServiceKey,
+  read: (service: ComposeService) => string[],
   conversion: Conversion,
 ): string[] {
   const { secrets } = conversion;
@@ -109,165 +92,129 @@ function readWords(
   const filled = referring.map((word) => secrets.fill(word));
 
   if (plain.some((word) => word.includes('${{')))
-    refuse(conversion, key, HAS_PLACEHOLDER, service.get(key));
-  else if (!isSameJson(filled, plain)) refuse(conversion, key, NO_REFERENCE, service.get(key));
+    refuse(conversion, key, HAS_PLACEHOLDER, service.key(key).valueAt);
+  else if (!isSameJson(filled, plain))
+    refuse(conversion, key, NO_REFERENCE, service.key(key).valueAt);
   return referring;
 }
 
-/** Compose names an image that it builds after the project and the service. */
-function imageOf(name: string, field: ComposeField, model: ComposeModel): string {
-  const named = field.get('image');
-  if (!named.exists && !field.get('build').exists)
-    model.input.report('import/no-image', { name }, field.keyAt());
-
-  for (const { value, scope } of named.last.definitions)
-    interpolate(value.text ?? '', scope.lookup, (variable) =>
-      model.input.report('import/unset-variable', { name: variable }, named.at()),
-    );
-
-  const image = named.text;
-  return image || `${model.name}-${name}`.toLowerCase();
-}
-
-function replicaCount(field: ComposeField): number {
-  return Number(field.get('deploy', 'replicas').text ?? field.get('scale').text ?? 1);
-}
-
 /** A host is named after `hostname`, which the service may compare with its configuration. */
-function hostsOf(name: string, field: ComposeField, model: ComposeModel): ComposeHost[] {
-  const names = namesOf(model, name).map(validHostName);
-  const containerName = (number: number) => validHostName(`${model.name}-${name}-${number}`);
+function hostsOf(service: ComposeService, { project }: Conversion): ComposeHost[] {
+  const { name, networks, replicas } = service;
+  const names = networks.names.map(validHostName);
+  const containerName = (replica: number) => validHostName(service.generatedName(replica));
 
-  const count = replicaCount(field);
-  if (count !== 1)
-    return replicaNames(names[0]!, count, 1).map((replica, at) => ({
+  if (replicas !== 1)
+    return replicaNames(names[0]!, replicas, 1).map((replica, at) => ({
       name: replica,
       aliases: [...names, containerName(at + 1)],
       ip: undefined,
     }));
 
-  const hostname = field.get('hostname').text;
-  const isShared = [...model.services].some(
-    ([other, service]) =>
-      other !== name && [other, service.get('hostname').text].includes(hostname),
+  const { hostname } = networks;
+  const isShared = project.services.some(
+    (other) => other !== service && [other.name, other.networks.hostname].includes(hostname),
   );
   const hostName = validHostName(hostname && !isShared ? hostname : name);
 
-  const isMentioned = [...model.files].some((file) =>
-    model.input.text(file)?.includes(containerName(1)),
+  const isMentioned = [...project.files].some((file) =>
+    project.input.text(file)?.includes(containerName(1)),
   );
   const aliases = unique([...names, ...(isMentioned ? [containerName(1)] : [])]);
-  const [ip] = field
-    .get('networks')
-    .entries.flatMap(([, network]) => network.get('ipv4_address').text || []);
+  const ip = networks.fixedAddress;
   return [{ name: hostName, aliases: aliases.filter((alias) => alias !== hostName), ip }];
 }
 
-function readEnvironment(field: ComposeField, conversion: Conversion): Record<string, string> {
-  for (const [name, variable] of environmentOf(field))
-    if (!variable) conversion.model.unset.add(name);
+function readEnvironment(service: ComposeService, conversion: Conversion): Record<string, string> {
+  for (const [name, variable] of service.environment)
+    if (!variable) conversion.project.unset.add(name);
 
-  const assignmentsOf = (service: ComposeField) =>
-    [...environmentOf(service)].flatMap(([name, variable]) =>
-      variable ? `${name}=${variable.value}` : [],
-    );
-  const assignments = readWords(field, 'environment', assignmentsOf, conversion);
+  const assignmentsOf = ({ environment }: ComposeService) =>
+    [...environment].flatMap(([name, variable]) => (variable ? `${name}=${variable.value}` : []));
+  const assignments = readWords(service, 'environment', assignmentsOf, conversion);
   return Object.fromEntries(assignments.map((text) => text.split(/=(.*)/s, 2)));
 }
 
-function readEnvFiles(field: ComposeField, conversion: Conversion): string[] {
-  return field.get('env_file').items.flatMap((item) => {
-    const named = item.isMap ? item.get('path') : item;
-    if (item.get('format').text === 'raw')
-      return refuse(conversion, 'format: raw', 'is another syntax for variables', item) ?? [];
-    if (named.exists && existsSync(named.path)) return named.path;
+function readEnvFiles({ envFiles }: ComposeService, conversion: Conversion): string[] {
+  return envFiles.flatMap((file) => {
+    if (file.isRaw)
+      return refuse(conversion, 'format: raw', 'is another syntax for variables', file.at) ?? [];
 
-    const facts = { field: 'env_file', path: named.text ?? '' };
-    if (item.get('required').text !== 'false')
-      conversion.model.input.report('import/missing-file', facts, item.at());
+    const { path } = file;
+    if (path !== undefined && existsSync(path)) return path;
+
+    const facts = { field: 'env_file', path: file.writtenPath };
+    if (file.isRequired) conversion.project.input.report('import/missing-file', facts, file.at);
     return [];
   });
 }
 
-function readHealthcheck(service: ComposeField, conversion: Conversion): Healthcheck | undefined {
-  const check = service.get('healthcheck');
-  if (!check.exists || check.get('disable').text === 'true') return undefined;
+function readHealthcheck(service: ComposeService, conversion: Conversion): Healthcheck | undefined {
+  const { project, remarks } = conversion;
+  const check = service.healthcheck;
+  if (!service.has('healthcheck') || check.isDisabled) return undefined;
 
+  const testOf = ({ healthcheck }: ComposeService) => healthcheck.test;
   const [form, ...words] = readWords(service, 'healthcheck', testOf, conversion);
   if (form === undefined)
-    conversion.remarks.push({
+    remarks.push({
       code: 'image-healthcheck',
       subject: 'healthcheck',
-      at: check.keyAt(),
+      at: service.key('healthcheck').at,
     });
-  else checkChoice(form, TEST_FORMS, check.get('test'), conversion);
+  else checkChoice(project.input, form, TEST_FORMS, check.testAt);
   if (words.length === 0) return undefined;
 
-  const intervalMs = millisOf(check.get('interval')) || HEALTHCHECK_DEFAULTS.intervalMs;
-  const retries = Number(check.get('retries').text) || HEALTHCHECK_DEFAULTS.retries;
+  const { intervalMs, retries, timeoutMs, startPeriodMs } = check;
   return {
     argv: form === 'CMD' ? words : ['sh', '-c', words.join(' ').trim()],
-    timeoutMs: millisOf(check.get('timeout')) || HEALTHCHECK_DEFAULTS.timeoutMs,
-    patienceMs: (millisOf(check.get('start_period')) ?? 0) + retries * intervalMs,
+    timeoutMs,
+    patienceMs: startPeriodMs + retries * intervalMs,
   };
 }
 
-function testOf(service: ComposeField): string[] {
-  const test = service.get('healthcheck', 'test').last;
-  return test.text === undefined ? test.texts : ['CMD-SHELL', test.text];
-}
-
-/** `links` implies a start order too. */
 function readDependencies(
-  field: ComposeField,
-  active: ReadonlyMap<string, ComposeField>,
-  conversion: Conversion,
+  { dependencies }: ComposeService,
+  active: readonly ComposeService[],
+  { project: { input, services }, remarks }: Conversion,
 ): Dependency[] {
-  const { input, services } = conversion.model;
-  const declared = field.get('depends_on');
-  const entries = [
-    ...declared.entries,
-    ...[...declared.items, ...field.get('links').items].flatMap((item) =>
-      item.text === undefined ? [] : [[item.text.split(':')[0]!, item] as const],
-    ),
-  ];
+  const activeNames = active.map(({ name }) => name);
 
-  return entries.flatMap(([service, value]) => {
-    const isStarted =
-      services.has(service) && isInProfiles(conversion.model, services.get(service)!);
-    const hint = didYouMean(service, active.keys());
-    if (!isStarted && value.get('required').text !== 'false')
-      input.report('import/unknown-dependency', { name: service }, value.at(), hint);
+  return dependencies.flatMap((dependency) => {
+    const { service: name, at } = dependency;
+    const isStarted = services.some((other) => other.name === name && other.isActive);
+    if (!isStarted && dependency.isRequired)
+      input.report('import/unknown-dependency', { name }, at, didYouMean(name, activeNames));
 
-    const condition = value.get('condition');
-    if (condition.exists) checkChoice(condition.text ?? '', CONDITIONS, condition, conversion);
+    const { condition } = dependency;
+    if (condition) checkChoice(input, condition.name, CONDITIONS, condition.at);
 
-    const waitsUntilHealthy = condition.text === 'service_healthy';
-    if (waitsUntilHealthy && active.get(service)?.get('healthcheck').exists === false)
-      conversion.remarks.push({ code: 'image-healthcheck', subject: service, at: condition.at() });
-    return active.has(service) ? { service, waitsUntilHealthy } : [];
+    const awaited = active.find((other) => other.name === name);
+    if (!awaited) return [];
+
+    const waitsUntilHealthy = condition?.name === 'service_healthy';
+    if (waitsUntilHealthy && !awaited.has('healthcheck'))
+      remarks.push({ code: 'image-healthcheck', subject: name, at: condition.at });
+    return { service: name, waitsUntilHealthy };
   });
 }
 
 /** Only `service_completed_successfully` declares a job. A wrong guess cannot pass: a job must exit, and a member must not. */
 function isJob(
-  name: string,
-  active: ReadonlyMap<string, ComposeField>,
+  service: ComposeService,
+  active: readonly ComposeService[],
   { remarks }: Conversion,
 ): boolean {
-  const conditions = [...active.values()].map(
-    (other) => other.get('depends_on', name, 'condition').text,
-  );
-  if (conditions.includes('service_completed_successfully')) return true;
+  const { name } = service;
+  if (active.some((other) => other.awaitsCompletionOf(name))) return true;
 
-  const field = active.get(name)!;
-  const restart = field.get('restart').text ?? '';
-  const serves = ['ports', 'expose', 'healthcheck'].some((key) => field.get(key).exists);
-  if (serves || ['always', 'unless-stopped'].includes(restart) || active.size === 1) return false;
+  const { restart = '' } = service;
+  const serves = service.has('ports') || service.has('expose') || service.has('healthcheck');
+  if (serves || ['always', 'unless-stopped'].includes(restart) || active.length === 1) return false;
 
-  const hasVolume = field.get('volumes').texts.some((text) => /^\w/.test(text));
-  const follows = field.get('depends_on').exists && restart === 'no' && !hasVolume;
+  const hasVolume = service.volumes.some(({ shortForm = '' }) => /^\w/.test(shortForm));
+  const follows = service.has('depends_on') && restart === 'no' && !hasVolume;
   const code: RemarkCode | false = JOB_NAME.test(name) ? 'named-job' : follows && 'no-restart-job';
-  if (code) remarks.push({ code, subject: name, at: field.keyAt() });
+  if (code) remarks.push({ code, subject: name, at: service.nameAt });
   return code !== false;
 }

@@ -4,8 +4,8 @@
  */
 
 import { expandPlaceholders } from '../../../core/plugin/values/placeholders.ts';
-import { ComposeField, type ComposeModel } from '../../import/sources/compose-model.ts';
-import { readVariables, type VariableLookup } from '../../import/sources/env-file.ts';
+import { readVariables } from '../../compose/env-file.ts';
+import type { ComposeService } from '../../compose/service.ts';
 
 /** Compose sets these by itself. */
 const OWN_VARIABLES = ['PWD', 'COMPOSE_PROJECT_NAME'];
@@ -13,23 +13,16 @@ const OWN_VARIABLES = ['PWD', 'COMPOSE_PROJECT_NAME'];
 export class DotenvSecrets {
   private readonly values: ReadonlyMap<string, string>;
 
-  constructor(
-    private readonly model: ComposeModel,
-    dotenv: string,
-  ) {
+  constructor(dotenv: string) {
     this.values = readVariables(dotenv, () => undefined);
   }
 
-  /** The same field, in which each variable with a value expands to its placeholder. */
-  withReferences({ definitions }: ComposeField): ComposeField {
-    const referring = definitions.map(({ value, scope }) => {
-      const lookup: VariableLookup = (name) =>
-        OWN_VARIABLES.includes(name)
-          ? scope.lookup(name)
-          : scope.lookup(name) && `\${{dotenv.${name}}}`;
-      return { value, scope: { ...scope, lookup } };
-    });
-    return new ComposeField(this.model, referring);
+  /** The same service, in which each variable with a value expands to its placeholder. */
+  withReferences(service: ComposeService): ComposeService {
+    return service.withLookup(
+      (lookup) => (name) =>
+        OWN_VARIABLES.includes(name) ? lookup(name) : lookup(name) && `\${{dotenv.${name}}}`,
+    );
   }
 
   /** The text as a run will fill it in. Never write the result to a file. */

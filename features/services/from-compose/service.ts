@@ -2,12 +2,12 @@
 
 import type { VolumePlan } from '../../../core/plugin/declarations/programs.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
-import type { ComposeModel } from '../../import/sources/compose-model.ts';
+import type { ComposeProject } from '../../compose/project.ts';
 import type { Remark } from './remarks.ts';
 import type { DotenvSecrets } from './secrets.ts';
 
 export interface Conversion {
-  readonly model: ComposeModel;
+  readonly project: ComposeProject;
   readonly secrets: DotenvSecrets;
   readonly remarks: Remark[];
 }
@@ -30,7 +30,7 @@ export interface Dependency {
   readonly waitsUntilHealthy: boolean;
 }
 
-export interface ComposeService {
+export interface ConvertedService {
   readonly name: string;
   readonly at: Span;
   readonly image: string;
@@ -51,11 +51,11 @@ export interface ComposeService {
   readonly isJob: boolean;
 }
 
-export function hostNames(services: readonly ComposeService[]): string[] {
+export function hostNames(services: readonly ConvertedService[]): string[] {
   return services.flatMap(({ hosts }) => hosts.map(({ name }) => name));
 }
 
-export function argvOfService({ entrypoint = [], command = [] }: ComposeService): string[] {
+export function argvOfService({ entrypoint = [], command = [] }: ConvertedService): string[] {
   return [...entrypoint, ...command];
 }
 

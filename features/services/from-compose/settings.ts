@@ -8,7 +8,7 @@ import type { VolumePlan } from '../../../core/plugin/declarations/programs.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import { savedImagePath } from '../../../core/scenario/image-references.ts';
-import type { ComposeService } from './service.ts';
+import type { ConvertedService } from './service.ts';
 
 export type Plain = Readonly<Record<string, unknown>>;
 
@@ -46,7 +46,7 @@ export function inImage(image: string, keys: Plain, places: Places): Plain {
 }
 
 /** What all services share becomes a key of the program, and the rest goes under `hosts`. */
-export function settingsOf(services: readonly ComposeService[], { into }: Places): Plain {
+export function settingsOf(services: readonly ConvertedService[], { into }: Places): Plain {
   const all = services.map((service) => keysOf(service, into));
   const { env, volumes, ...others } = all[0]!;
   const shared = {
@@ -67,7 +67,7 @@ export function settingsOf(services: readonly ComposeService[], { into }: Places
   return withoutEmpty({ ...shared, hosts: Object.fromEntries(hosts) });
 }
 
-function keysOf(service: ComposeService, into: string) {
+function keysOf(service: ConvertedService, into: string) {
   const { entrypoint, command, user, workdir, env, envFiles, volumes } = service;
   return {
     entrypoint: entrypoint && joinCommand(entrypoint),

@@ -2,7 +2,7 @@
 
 import { defaultStartCommand } from '../../../core/scenario/validate/start-roles.ts';
 import type { ProgramGroup } from './programs.ts';
-import { type ComposeService, type Conversion, hostNames } from './service.ts';
+import { type Conversion, type ConvertedService, hostNames } from './service.ts';
 import { formatMillis, type Plain } from './settings.ts';
 
 export const FORMING_STAGE = 'formed';
@@ -14,12 +14,12 @@ export function convertStages(
   clientHost: string,
   conversion: Conversion,
 ): Record<'running' | typeof FORMING_STAGE, Plain[]> {
-  const groupOf = (service: ComposeService) =>
+  const groupOf = (service: ConvertedService) =>
     groups.find(({ services }) => services.includes(service))!;
   const services = groups.flatMap((group) => group.services);
   const rounds = startRounds(services, conversion);
 
-  const stepsOf = (round: readonly ComposeService[]): Plain[] => {
+  const stepsOf = (round: readonly ConvertedService[]): Plain[] => {
     const awaited = services.filter(({ name }) =>
       round.some(({ dependencies }) =>
         dependencies.some(
@@ -34,7 +34,7 @@ export function convertStages(
   };
 
   // A job that no member waits for runs once all members have started.
-  const isNeededEarly = (service: ComposeService): boolean =>
+  const isNeededEarly = (service: ConvertedService): boolean =>
     !service.isJob || services.some((other) => dependsOn(other, service) && isNeededEarly(other));
   const early = rounds.map((round) => round.filter(isNeededEarly));
   const late = rounds.map((round) => round.filter((service) => !isNeededEarly(service)));
@@ -64,16 +64,16 @@ export function convertStages(
 
 /** Each round has the services whose dependencies are all in earlier rounds. There are none if it reports a cycle. */
 function startRounds(
-  services: readonly ComposeService[],
-  { model }: Conversion,
-): ComposeService[][] {
-  const rounds: ComposeService[][] = [];
+  services: readonly ConvertedService[],
+  { project }: Conversion,
+): ConvertedService[][] {
+  const rounds: ConvertedService[][] = [];
   let waiting = services;
   while (waiting.length > 0) {
     const others = waiting;
     const round = others.filter((service) => !others.some((other) => dependsOn(service, other)));
     if (round.length === 0) {
-      model.input.report('import/dependency-cycle', { name: others[0]!.name }, others[0]!.at);
+      project.input.report('import/dependency-cycle', { name: others[0]!.name }, others[0]!.at);
       return [];
     }
     rounds.push(round);
@@ -82,14 +82,14 @@ function startRounds(
   return rounds;
 }
 
-function dependsOn({ dependencies }: ComposeService, { name }: ComposeService): boolean {
+function dependsOn({ dependencies }: ConvertedService, { name }: ConvertedService): boolean {
   return dependencies.some(({ service }) => service === name);
 }
 
 function byGroup(
-  services: readonly ComposeService[],
-  groupOf: (service: ComposeService) => ProgramGroup,
-): [ProgramGroup, ComposeService[]][] {
+  services: readonly ConvertedService[],
+  groupOf: (service: ConvertedService) => ProgramGroup,
+): [ProgramGroup, ConvertedService[]][] {
   return [...new Set(services.map(groupOf))].map((group) => [
     group,
     services.filter((service) => groupOf(service) === group),
@@ -97,7 +97,7 @@ function byGroup(
 }
 
 /** A job is tried again until it succeeds, since it may start before its peers listen. */
-function startStep({ name }: ProgramGroup, services: readonly ComposeService[]): Plain {
+function startStep({ name }: ProgramGroup, services: readonly ConvertedService[]): Plain {
   const host = hostNames(services);
   return services[0]!.isJob
     ? { host, run: name, within: JOB_WITHIN }
@@ -105,7 +105,7 @@ function startStep({ name }: ProgramGroup, services: readonly ComposeService[]):
 }
 
 /** Waits until those of the services that have a healthcheck pass it. */
-export function healthSteps(group: ProgramGroup, services: readonly ComposeService[]): Plain[] {
+export function healthSteps(group: ProgramGroup, services: readonly ConvertedService[]): Plain[] {
   const { healthClient: run, readyWithinMs } = group;
   const host = hostNames(services.filter(({ healthcheck }) => healthcheck));
   return run && host.length > 0 ? [{ host, run, within: formatMillis(readyWithinMs) }] : [];

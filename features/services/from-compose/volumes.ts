@@ -5,13 +5,15 @@ import { join, posix } from 'node:path';
 import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { VolumePlan } from '../../../core/plugin/declarations/programs.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import type { ComposeField } from '../../import/sources/compose-model.ts';
+import { reportBadValue } from '../../compose/keys/known.ts';
 import {
-  type ComposeVolume,
-  isReadOnlyVolume,
-  readVolume,
-} from '../../import/sources/compose-volume.ts';
-import { refuse, reportBadValue } from './keys.ts';
+  GRANT_KINDS,
+  type Grant,
+  type Volume,
+  withoutReplaced,
+} from '../../compose/keys/mounts.ts';
+import type { ComposeService } from '../../compose/service.ts';
+import { refuse } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
 import type { Conversion } from './service.ts';
 
@@ -23,65 +25,48 @@ const FILE_NAME = /\.(conf|cfg|cnf|ini|json|ya?ml|toml|xml|properties|sh|js|sql|
 
 /** @param argv the service's entrypoint and command */
 export function readVolumes(
-  service: ComposeField,
+  service: ComposeService,
   argv: readonly string[],
   conversion: Conversion,
 ): VolumePlan[] {
-  const volumes = service.get('volumes').items.map((item) => convertVolume(item, argv, conversion));
-  const inMemory = service.get('tmpfs').texts.map((text) => ({
-    target: posix.resolve('/', text.split(':')[0]!),
-    isInMemory: true,
-  }));
-  const granted = ['configs', 'secrets'].flatMap((kind) =>
-    service.get(kind).items.map((grant) => convertGrant(kind, grant, conversion)),
-  );
-
-  // An override file replaces the mount at the same path.
-  const plans = [...volumes, ...inMemory, ...granted].filter((plan) => plan !== undefined);
-  return uniqueBy(plans.reverse(), ({ target }) => target).reverse();
-}
-
-interface Mount extends ComposeVolume {
-  readonly isReadOnly: boolean;
-}
-
-function readMount(item: ComposeField, { model }: Conversion): Mount {
-  return { ...readVolume(model, item), isReadOnly: isReadOnlyVolume(item) };
+  const plans = [
+    ...service.volumes.map((volume) => convertVolume(volume, argv, conversion)),
+    ...service.tmpfs.map((target) => ({ target: posix.resolve('/', target), isInMemory: true })),
+    ...GRANT_KINDS.flatMap((kind) =>
+      service.grants(kind).map((grant) => convertGrant(grant, conversion)),
+    ),
+  ];
+  return withoutReplaced(plans.filter((plan) => plan !== undefined));
 }
 
 function convertVolume(
-  item: ComposeField,
+  volume: Volume,
   argv: readonly string[],
   conversion: Conversion,
 ): VolumePlan | undefined {
-  const volume = readMount(item, conversion);
-  const { boundPath: source, isReadOnly } = volume;
+  const { input } = conversion.project;
+  const { boundPath: source, isReadOnly, at } = volume;
   const target = posix.resolve('/', volume.target);
   const remark = (code: RemarkCode, subject = target) =>
-    void conversion.remarks.push({ code, subject, at: item.at() });
+    void conversion.remarks.push({ code, subject, at });
 
   if (target === '/' || (source !== undefined && !volume.source))
-    return reportBadValue('a source and a target', item, conversion);
-
-  const declared = conversion.model.root.get('volumes', volume.source ?? '');
-  const types = [item.get('type').text, declared.get('driver_opts', 'type').text];
-  if (types.includes('tmpfs')) return { target, isInMemory: true };
+    return reportBadValue(input, 'a source and a target', at);
+  if (volume.isInMemory) return { target, isInMemory: true };
 
   if (source === undefined) {
-    const hasOwnData =
-      declared.get('driver_opts').exists || (declared.get('external').text ?? 'false') !== 'false';
-    if (hasOwnData) remark('fresh-data');
+    if (volume.isManagedElsewhere) remark('fresh-data');
     if (isReadOnly) remark('ignored', 'ro');
     return { target };
   }
 
   if (ENGINE_SOCKET.test(source))
-    return refuse(conversion, 'volumes', 'gives the service a container engine', item);
+    return refuse(conversion, 'volumes', 'gives the service a container engine', at);
   if (MACHINE_PATH.test(source)) return remark('machine-path');
 
   if (!existsSync(source) && FILE_NAME.test(target)) {
     const facts = { field: 'volumes', path: volume.source! };
-    return conversion.model.input.report('import/missing-file', facts, item.at());
+    return input.report('import/missing-file', facts, at);
   }
 
   if (isFreshData(volume, argv)) {
@@ -96,7 +81,7 @@ function convertVolume(
  * Whether a bind mount is a place for data, and has no files that the service needs. Docker creates a missing directory,
  * and one that has been used holds the state of an old cluster, which a test must not start from.
  */
-function isFreshData({ boundPath, target, isReadOnly }: Mount, argv: readonly string[]) {
+function isFreshData({ boundPath, target, isReadOnly }: Volume, argv: readonly string[]) {
   const kind = DISK_FILES.kindOf(boundPath!);
   if (kind !== 'directory' || isReadOnly) return kind === undefined;
 
@@ -116,41 +101,34 @@ function listDirectory(path: string): string[] {
   }
 }
 
-function convertGrant(
-  kind: string,
-  grant: ComposeField,
-  conversion: Conversion,
-): VolumePlan | undefined {
-  const name = grant.text ?? grant.get('source').text ?? '';
-  const file = conversion.model.root.get(kind, name, 'file');
-  if (!file.exists) return refuse(conversion, kind, `takes \`${name}\` from no file`, grant);
+function convertGrant(grant: Grant, conversion: Conversion): VolumePlan | undefined {
+  const { kind, source, file } = grant;
+  if (!file) return refuse(conversion, kind, `takes \`${source}\` from no file`, grant.at);
   if (!existsSync(file.path)) {
-    const facts = { field: kind, path: file.text! };
-    return conversion.model.input.report('import/missing-file', facts, file.at());
+    const facts = { field: kind, path: file.written };
+    return conversion.project.input.report('import/missing-file', facts, file.at);
   }
 
-  const directory = kind === 'secrets' ? '/run/secrets' : '/';
-  const target = posix.resolve(directory, grant.get('target').text ?? name);
-  return { target, source: file.path, isReadOnly: true };
+  return { target: grant.target, source: file.path, isReadOnly: true };
 }
 
 /** Refuses a volume through which services could exchange data, since each host has a disk of its own. */
-export function checkSharedVolumes(services: readonly ComposeField[], conversion: Conversion) {
+export function checkSharedVolumes(services: readonly ComposeService[], conversion: Conversion) {
   const mounts = services.flatMap((service) =>
-    service.get('volumes').items.map((item) => ({ service, item, ...readMount(item, conversion) })),
+    service.volumes.map((volume) => ({ service, volume, isReadOnly: volume.isReadOnly })),
   );
-  const dataMounts = mounts.filter((mount) =>
-    mount.boundPath === undefined
-      ? Boolean(mount.source)
-      : !MACHINE_PATH.test(mount.boundPath) &&
-        !FILE_NAME.test(mount.target) &&
-        isFreshData(mount, []),
+  const dataMounts = mounts.filter(({ volume }) =>
+    volume.boundPath === undefined
+      ? Boolean(volume.source)
+      : !MACHINE_PATH.test(volume.boundPath) &&
+        !FILE_NAME.test(volume.target) &&
+        isFreshData(volume, []),
   );
 
-  for (const sharing of groupBy(dataMounts, ({ boundPath, source }) => boundPath ?? source!)) {
+  for (const sharing of groupBy(dataMounts, ({ volume }) => volume.boundPath ?? volume.source!)) {
     const [, second] = uniqueBy(sharing, ({ service }) => service);
     if (!second || sharing.every(({ isReadOnly }) => isReadOnly)) continue;
-    const why = `shares \`${second.source}\` between services, whereas each host has a disk of its own`;
-    refuse(conversion, 'volumes', why, second.item);
+    const why = `shares \`${second.volume.source}\` between services, whereas each host has a disk of its own`;
+    refuse(conversion, 'volumes', why, second.volume.at);
   }
 }

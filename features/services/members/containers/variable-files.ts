@@ -7,7 +7,8 @@ import {
 } from '../../../../core/plugin/declarations/programs.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import { imagePrograms } from '../../../../core/scenario/real-members.ts';
-import { readVariables, type VariableLookup } from '../../../import/sources/env-file.ts';
+import { readVariables } from '../../../compose/env-file.ts';
+import type { VariableLookup } from '../../../compose/variables.ts';
 
 export type Variables = Record<string, string>;
 

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { interpolate } from '../../../../features/import/sources/env-file.ts';
+import { interpolate } from '../../../../features/compose/variables.ts';
 import { haKeys, imported, refused, site } from '../support.ts';
 
 const compose = (services: object) => ({ 'compose.yaml': stringify({ services }) });

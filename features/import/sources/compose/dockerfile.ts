@@ -1,8 +1,8 @@
 /** Reads the entry point, the default command and the volumes of an image from its Dockerfile. */
 
-import { plainScript } from '../placeholders.ts';
-import type { BuiltVolumes } from '../reading.ts';
-import type { Argv } from './container-command.ts';
+import { plainScript } from '../../placeholders.ts';
+import type { BuiltVolumes } from '../../reading.ts';
+import type { Argv } from '../container-command.ts';
 
 export interface ImageCommand {
   readonly entrypoint: Argv;

@@ -1,19 +1,17 @@
-/** Variables as Docker Compose reads them: environment files, and `${…}` in texts. */
+/** Files of variables, as Docker Compose reads them. */
 
-import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import { syntheticSpan } from '../../../core/scenario/load/plain.ts';
-import { Sources } from '../../../core/scenario/load/sources.ts';
-import { detectLineEnding, replaceRange } from '../../../core/stdlib/formats/edit-keys.ts';
-import type { ImportInput } from '../../source-files/input.ts';
-import type { SourceReader } from '../reading.ts';
-import { containerFiles, createEnvironmentKeySetter, type Variable } from './container.ts';
-import { readDirectory } from './directory.ts';
-
-export type VariableLookup = (name: string) => string | undefined;
-
-/** Called for a variable without a value. `isRequired` is true if it was written as `${NAME:?…}`. */
-export type OnUnsetVariable = (name: string, isRequired: boolean) => void;
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { syntheticSpan } from '../../core/scenario/load/plain.ts';
+import { Sources } from '../../core/scenario/load/sources.ts';
+import { detectLineEnding, replaceRange } from '../../core/stdlib/formats/edit-keys.ts';
+import type { ImportInput } from '../source-files/input.ts';
+import {
+  interpolate,
+  type OnUnsetVariable,
+  type Variable,
+  type VariableLookup,
+} from './variables.ts';
 
 /**
  * Matches `[export] NAME`, optionally followed by `=` or `:` and a value. Captures the name, and the value with its
@@ -23,65 +21,10 @@ export type OnUnsetVariable = (name: string, isRequired: boolean) => void;
 const ENTRY =
   /^[ \t]*(?:export[ \t]+)?([^\s#=:]+)[ \t]*(?:$|[=:][ \t]*("(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*'|.*?(?= +#|[ \t]*$)))/gm;
 const RAW_ENTRY = /^[ \t]*([^\s#=]+)(?:=(.*))?$/gm;
-/** Captures the second `$` of `$$`, or the name of `$NAME`, or the name and operator of `${NAME:-`. */
-const START_OF_REFERENCE = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+]|(?=\})))/;
 /** A value that only passes the folder of an installation on. The plugin that reads it says what an empty one means. */
 const PASSES_HOME_ON = /^\w+_HOME=\$\{?\w+_HOME\}?$/;
 /** The escapes within double quotes. `\$` becomes `$$`, which `interpolate` then turns into a literal `$`. */
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
-
-/** Expands `$NAME`, `${NAME}` and the `:-`, `:?` and `:+` forms, with or without the colon. `$$` yields `$`. */
-export function interpolate(text: string, lookup: VariableLookup, unset: OnUnsetVariable): string {
-  const start = START_OF_REFERENCE.exec(text);
-  if (!start) return text;
-
-  const [opening, dollar, unbraced, braced, operator = ''] = start;
-  const argumentStart = start.index + opening.length;
-  const argumentEnd = braced ? closingBraceAt(text, argumentStart) : argumentStart;
-  const prefix = text.slice(0, start.index);
-  const suffix = interpolate(text.slice(braced ? argumentEnd + 1 : argumentEnd), lookup, unset);
-  if (dollar) return `${prefix}$${suffix}`;
-
-  const reference = {
-    name: (unbraced ?? braced)!,
-    operator,
-    argument: text.slice(argumentStart, argumentEnd),
-  };
-  return prefix + expand(reference, lookup, unset) + suffix;
-}
-
-/** The parts of `${NAME:-argument}`. `operator` and `argument` may be empty. */
-interface Reference {
-  readonly name: string;
-  readonly operator: string;
-  readonly argument: string;
-}
-
-/** `${A-x}` yields `x` if A is unset, and `${A+x}` if it is set. With a colon, an empty value counts as unset. */
-function expand(
-  { name, operator, argument }: Reference,
-  lookup: VariableLookup,
-  unset: OnUnsetVariable,
-): string {
-  const value = lookup(name);
-  const isSet = value !== undefined && !(operator.startsWith(':') && value === '');
-
-  if (operator.endsWith('+')) return isSet ? interpolate(argument, lookup, unset) : '';
-  if (isSet) return value;
-  if (operator.endsWith('-')) return interpolate(argument, lookup, unset);
-
-  unset(name, operator.endsWith('?'));
-  return '';
-}
-
-function closingBraceAt(text: string, from: number): number {
-  let depth = 1;
-  for (let at = from; at < text.length; at++) {
-    if (text[at] === '{') depth++;
-    if (text[at] === '}' && --depth === 0) return at;
-  }
-  return text.length;
-}
 
 export interface EnvFileOptions {
   /** The variables of the files before this one. */
@@ -166,26 +109,3 @@ function withVariable(text: string, name: string, value: string, isRaw = false):
   const separator = text === '' || text.endsWith('\n') ? '' : lineEnding;
   return `${text}${separator}${name}=${quotedValue}${lineEnding}`;
 }
-
-/** Reads environment files that come without a Compose file, as used by `docker run --env-file`. */
-export const readEnvFiles: SourceReader = (input, systems) => {
-  const paths = input.candidates(/^config$|\.env$/);
-  if (paths.length === 0) return undefined;
-
-  const variables = new Map(
-    paths.flatMap((path) => [...readEnvFile(input, path, () => undefined)]),
-  );
-  const beside = readDirectory(input, systems, input.directoryFiles);
-  const mounted = beside.copies.filter(({ hosts }) => !hosts);
-  const spec = { names: [], image: '', command: [], variables, mounted, setVariable: () => {} };
-  const copies = containerFiles(spec, [], systems);
-  if (copies.every((copy) => mounted.includes(copy))) return undefined;
-
-  return {
-    ...beside,
-    source: 'the variables of containers',
-    documents: paths,
-    copies: [...copies, ...beside.copies.filter(({ hosts }) => hosts)],
-    editNew: (file) => createEnvironmentKeySetter([spec], systems, file),
-  };
-};

@@ -1,121 +1,21 @@
 /** A project of Docker Compose as `docker compose config` shows it: included, extended, merged and interpolated. */
 
 import { basename, dirname, resolve } from 'node:path';
-import type { Span } from '../../../core/plugin/values/source.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { DocumentNode } from '../../source-files/document.ts';
 import type { ImportInput } from '../../source-files/input.ts';
-import { interpolate, readEnvFile, type VariableLookup } from './env-file.ts';
+import { readEnvFile } from '../env-file.ts';
+import type { VariableLookup } from '../variables.ts';
+import {
+  ComposeField,
+  type ComposeScope,
+  type FieldDefinition,
+  type VariableLog,
+} from './field.ts';
 
-/** Matches a `${` that starts neither `${NAME}` nor a form with an operator, such as `${NAME:-x}`. */
-const INVALID_VARIABLE = /\$\{(?![A-Za-z_]\w*(:?[-?+].*)?\}).*/s;
 const REMOTE = /^([a-z]+:\/\/|git@)/;
 
-/** The context in which paths and variables of a file are resolved. An included file has its own. */
-export interface ComposeScope {
-  /** The folder that relative paths are resolved against. */
-  readonly directory: string;
-  readonly lookup: VariableLookup;
-}
-
-export interface FieldDefinition {
-  readonly value: DocumentNode;
-  readonly scope: ComposeScope;
-}
-
-/** A key path in the project, with its definitions from all files. Later ones override earlier ones. */
-export class ComposeField {
-  constructor(
-    private readonly model: ComposeModel,
-    readonly definitions: readonly FieldDefinition[],
-  ) {}
-
-  get(key: string, ...more: readonly string[]): ComposeField {
-    let kept: FieldDefinition[] = [];
-    for (const { value: parent, scope } of this.definitions) {
-      if (!parent.has(key)) continue;
-      const value = parent.get(key);
-      if (value.tag === '!reset' || value.tag === '!override') kept = [];
-      if (value.tag !== '!reset') kept.push({ value, scope });
-    }
-    const field = new ComposeField(this.model, kept);
-    return more.reduce((parent, step) => parent.get(step), field);
-  }
-
-  /** The last definition, for fields that Compose replaces instead of merging. */
-  get last(): ComposeField {
-    return new ComposeField(this.model, this.definitions.slice(-1));
-  }
-
-  /** One field for each definition, unmerged. */
-  get each(): ComposeField[] {
-    return this.definitions.map((definition) => new ComposeField(this.model, [definition]));
-  }
-
-  get exists(): boolean {
-    return this.definitions.at(-1)?.value.exists ?? false;
-  }
-
-  get isMap(): boolean {
-    return this.definitions.at(-1)?.value.isMap ?? false;
-  }
-
-  /** The items of all definitions. */
-  get items(): ComposeField[] {
-    return this.definitions.flatMap(({ value, scope }) =>
-      value.items.map((item) => new ComposeField(this.model, [{ value: item, scope }])),
-    );
-  }
-
-  get texts(): string[] {
-    return this.items.flatMap(({ text }) => text ?? []);
-  }
-
-  get entries(): [key: string, field: ComposeField][] {
-    const keys = this.definitions.flatMap(({ value }) => value.entries.map(([key]) => key));
-    return [...new Set(keys)]
-      .map((key): [string, ComposeField] => [key, this.get(key)])
-      .filter(([, field]) => field.definitions.length > 0);
-  }
-
-  /** The interpolated value. Reading it reports invalid or missing required variables, and adds to `model.unset`. */
-  get text(): string | undefined {
-    const { value, scope } = this.definitions.at(-1) ?? {};
-    if (value?.text === undefined || !scope) return undefined;
-    const { input, unset } = this.model;
-    const invalid = INVALID_VARIABLE.exec(value.text.replaceAll('$$', ''));
-    if (invalid) input.report('import/bad-variable', {}, value.at());
-    return interpolate(value.text, scope.lookup, (name, isRequired) => {
-      if (isRequired) input.report('import/unset-variable', { name }, value.at());
-      else unset.add(name);
-    });
-  }
-
-  /** Like `text`, for a field that an import can do without. It reports nothing. */
-  get optionalText(): string | undefined {
-    const { value, scope } = this.definitions.at(-1) ?? {};
-    if (value?.text === undefined || !scope) return undefined;
-    return interpolate(value.text, scope.lookup, () => {});
-  }
-
-  get scope(): ComposeScope {
-    return this.definitions.at(-1)!.scope;
-  }
-
-  get path(): string {
-    return resolve(this.scope.directory, this.text ?? '');
-  }
-
-  at(): Span {
-    return this.definitions.at(-1)!.value.at();
-  }
-
-  keyAt(): Span {
-    return this.definitions.at(-1)!.value.keyAt();
-  }
-}
-
-export class ComposeModel {
+export class ComposeModel implements VariableLog {
   readonly name: string;
   readonly root: ComposeField;
   /** All services, including those of inactive profiles. */
@@ -125,20 +25,16 @@ export class ComposeModel {
   readonly files = new Set<string>();
   /** The files of variables that it reads. */
   readonly envFiles = new Set<string>();
-  /** Variables that were used, and have no value. */
   readonly unset = new Set<string>();
+  isMuted = false;
   /** True if a missing file may define more services. */
   isIncomplete = false;
 
-  /**
-   * @param workingDirectory the working directory of `docker compose`
-   * @param shellVariables these override the variables of .env
-   */
+  /** @param workingDirectory the working directory of `docker compose` */
   constructor(
     readonly input: ImportInput,
     files: readonly string[],
     workingDirectory: string,
-    private readonly shellVariables: ReadonlyMap<string, string> = new Map(),
   ) {
     const directory = dirname(files[0]!);
     const outer = this.#environment(directory, workingDirectory);
@@ -159,8 +55,7 @@ export class ComposeModel {
 
   /** Ignores the environment of this process, so that the same files give the same cluster everywhere. */
   #environment(directory: string, workingDirectory: string): VariableLookup {
-    const shell: VariableLookup = (name) =>
-      name === 'PWD' ? workingDirectory : this.shellVariables.get(name);
+    const shell: VariableLookup = (name) => (name === 'PWD' ? workingDirectory : undefined);
     return this.#withEnvFiles(shell, [
       resolve(directory, '.env'),
       resolve(workingDirectory, '.env'),

@@ -6,20 +6,20 @@
  */
 
 import { dirname } from 'node:path';
-import { compact } from '../../../core/base/util/lists.ts';
-import { outside } from '../../../core/plugin/declarations/assumption.ts';
-import { formatList } from '../../../core/plugin/values/problem.ts';
-import type { Problem } from '../../../core/plugin/values/source.ts';
-import type { ImportInput } from '../../source-files/input.ts';
-import { mayRunDaemon, type SourceContents, type SourceReader } from '../reading.ts';
-import type { PluginCatalog } from '../systems.ts';
-import { findProjects, type Project } from './compose-files.ts';
-import { ComposeModel } from './compose-model.ts';
-import { readComposeProject } from './compose-project.ts';
-import { assume } from './wordings.ts';
+import { compact } from '../../../../core/base/util/lists.ts';
+import { outside } from '../../../../core/plugin/declarations/assumption.ts';
+import { formatList } from '../../../../core/plugin/values/problem.ts';
+import type { Problem } from '../../../../core/plugin/values/source.ts';
+import { ComposeProject } from '../../../compose/project.ts';
+import { findProjects, type ProjectFiles } from '../../../compose/project-files.ts';
+import type { ImportInput } from '../../../source-files/input.ts';
+import { mayRunDaemon, type SourceContents, type SourceReader } from '../../reading.ts';
+import type { PluginCatalog } from '../../systems.ts';
+import { assume } from '../wordings.ts';
+import { readComposeProject } from './project.ts';
 
-interface ProjectContents extends Project {
-  readonly model: ComposeModel;
+interface ProjectContents extends ProjectFiles {
+  readonly compose: ComposeProject;
   readonly reading: SourceContents;
   readonly problems: readonly Problem[];
   /** True for the default project of the directory that the user named. */
@@ -43,17 +43,17 @@ export const readCompose: SourceReader = (input, systems) => {
 };
 
 function readProject(
-  project: Project,
+  project: ProjectFiles,
   input: ImportInput,
   systems: PluginCatalog,
 ): ProjectContents {
   const earlierProblemCount = input.problems.length;
-  const model = new ComposeModel(input, project.files, project.directory);
-  const reading = readComposeProject(model, systems);
+  const compose = new ComposeProject(input, project);
+  const reading = readComposeProject(compose, systems);
   const problems = input.problems.splice(earlierProblemCount);
 
   const isTopDefault = project.isDefault && project.directory === input.directory;
-  return { ...project, model, reading, problems, isTopDefault };
+  return { ...project, compose, reading, problems, isTopDefault };
 }
 
 /** A file that another one includes or extends is not a separate project. */
@@ -66,8 +66,8 @@ function withoutIncluded(projects: readonly ProjectContents[]): ProjectContents[
   });
 }
 
-function includes(outer: ProjectContents, inner: Project): boolean {
-  return outer.model.files.has(inner.files[0]!);
+function includes(outer: ProjectContents, inner: ProjectFiles): boolean {
+  return outer.compose.files.has(inner.files[0]!);
 }
 
 /** The projects that have daemons, or a host that the first project's files name, or that are too broken to tell. */
@@ -80,9 +80,10 @@ function relevantProjects(
     .map((name) => name.toLowerCase());
 
   return projects.filter((project) => {
-    const { reading, problems, model } = project;
+    const { reading, problems, compose } = project;
     const hasNamedHost = hostNames(reading).some((name) => namedHosts.includes(name.toLowerCase()));
-    const isBroken = problems.length > 0 && (reading.machines?.length === 0 || model.isIncomplete);
+    const isBroken =
+      problems.length > 0 && (reading.machines?.length === 0 || compose.isIncomplete);
     return weight(project) > 0 || hasNamedHost || isBroken;
   });
 }
@@ -96,7 +97,7 @@ function weight({ reading: { machines = [], copies }, isTopDefault }: ProjectCon
 
 function mergeProjects(
   chosen: readonly ProjectContents[],
-  leftOut: readonly Project[],
+  leftOut: readonly ProjectFiles[],
   input: ImportInput,
 ): SourceContents {
   const readings = chosen.map(({ reading }) => reading);
@@ -106,7 +107,7 @@ function mergeProjects(
     ...readings[0],
     source: `the Compose ${fileNames.length > 1 ? 'files' : 'file'} ${formatList(fileNames)}`,
     documents: [
-      ...chosen.flatMap(({ model }) => [...model.files, ...model.envFiles]),
+      ...chosen.flatMap(({ compose }) => [...compose.files, ...compose.envFiles]),
       ...readings.flatMap(({ documents = [] }) => documents),
     ],
     copies: readings.flatMap(({ copies }) => copies),
@@ -122,7 +123,7 @@ function mergeProjects(
   };
 }
 
-function fileNamesOf(projects: readonly Project[], input: ImportInput): string[] {
+function fileNamesOf(projects: readonly ProjectFiles[], input: ImportInput): string[] {
   return projects.flatMap(({ files }) => files).map((path) => input.nameOf(path));
 }
 

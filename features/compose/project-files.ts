@@ -1,10 +1,11 @@
 /** Finds the Compose files of a directory, and decides which of them are used together. */
 
 import { basename, dirname, join, resolve } from 'node:path';
-import { unique } from '../../../core/base/util/lists.ts';
-import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import { DocumentNode } from '../../source-files/document.ts';
-import type { ImportInput } from '../../source-files/input.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { DocumentNode } from '../source-files/document.ts';
+import type { ImportInput } from '../source-files/input.ts';
 import { readEnvFile } from './env-file.ts';
 
 /** The default Compose file names, in the order in which Compose looks for them. */
@@ -19,7 +20,7 @@ const OVERRIDE = /\.override\.ya?ml$/;
 const COMPOSE_KEY = /^(include\s*:| +(image|build)\s*:)/m;
 const SIGN_OF_OTHER_TOOL = /^(apiVersion|jobs|- )/m;
 
-export interface Project {
+export interface ProjectFiles {
   readonly files: readonly string[];
   /** The working directory of `docker compose`. */
   readonly directory: string;
@@ -31,7 +32,7 @@ export interface Project {
  * Groups Compose files into projects: in each folder, the files that `docker compose` uses by default.
  * Files with other names form one project if they define different services.
  */
-export function findProjects(input: ImportInput): Project[] {
+export function findProjects(input: ImportInput): ProjectFiles[] {
   const paths = input
     .candidates(/\.ya?ml$/)
     .filter((path) => isCompose(path, input.text(path) ?? ''));
@@ -42,6 +43,21 @@ export function findProjects(input: ImportInput): Project[] {
   return [...defaults, ...otherProjects(input, paths, defaults)];
 }
 
+/**
+ * The file that the user named, or else those that `docker compose` would use in the named directory.
+ * @throws QuorateError import/no-compose-file
+ */
+export function findNamedProject(input: ImportInput): Pick<ProjectFiles, 'files' | 'directory'> {
+  const { file, directory, path } = input;
+  if (file) return { files: [file], directory };
+
+  const project = findProjects(input).find(
+    (found) => found.isDefault && found.directory === directory,
+  );
+  if (!project) throw new QuorateError('import/no-compose-file', { path });
+  return project;
+}
+
 /** Whether this is a Compose file, judging by its top-level keys. Accepts version 1, which has no `services` key. */
 function isCompose(path: string, text: string): boolean {
   if (/compose/.test(basename(path)) && COMPOSE_KEY.test(text))
@@ -50,7 +66,7 @@ function isCompose(path: string, text: string): boolean {
   return new RegExp(`^${indent}(\\{.*)?["']?services["']?\\s*:`, 'm').test(text);
 }
 
-function defaultProjects(input: ImportInput, paths: readonly string[]): Project[] {
+function defaultProjects(input: ImportInput, paths: readonly string[]): ProjectFiles[] {
   const directories = unique([input.directory, ...paths.map((path) => dirname(path))]);
   return directories
     .map((directory) => ({
@@ -87,8 +103,8 @@ function defaultFiles(input: ImportInput, directory: string, paths: readonly str
 function otherProjects(
   input: ImportInput,
   paths: readonly string[],
-  defaults: readonly Project[],
-): Project[] {
+  defaults: readonly ProjectFiles[],
+): ProjectFiles[] {
   const defaultPaths = defaults.flatMap(({ files }) => files);
   const serviceNames = new Map<string, string[]>();
   const servicesIn = (path: string) =>

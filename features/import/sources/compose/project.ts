@@ -1,50 +1,51 @@
 /** Reads the hosts of one Compose project. Each service is a host, with its own variables and mounted files. */
 
 import { basename, dirname, sep } from 'node:path';
-import { compact, unique } from '../../../core/base/util/lists.ts';
+import { compact, unique } from '../../../../core/base/util/lists.ts';
 import {
   type Assumption,
   outside,
   stated,
   weighedAsGuess,
-} from '../../../core/plugin/declarations/assumption.ts';
-import type { Statement } from '../../../core/plugin/declarations/statement.ts';
-import type { ConfFile, SourceContents, SourceHost } from '../reading.ts';
-import type { PluginCatalog } from '../systems.ts';
-import { isCommandCut } from './compose-command.ts';
-import { serviceNamed } from './compose-container.ts';
-import { checkFields } from './compose-fields.ts';
-import { extraHosts, machinesByService, replicaGroups } from './compose-hosts.ts';
-import type { ComposeModel } from './compose-model.ts';
-import {
-  hasDaemon,
-  isGlobal,
-  namespaceOwner,
-  networkMode,
-  type Service,
-  startedServices,
-} from './compose-services.ts';
+} from '../../../../core/plugin/declarations/assumption.ts';
+import type { Statement } from '../../../../core/plugin/declarations/statement.ts';
+import { reportUnknownKey } from '../../../compose/keys/known.ts';
+import type { ComposeProject } from '../../../compose/project.ts';
+import type { ConfFile, SourceContents, SourceHost } from '../../reading.ts';
+import type { PluginCatalog } from '../../systems.ts';
 import {
   type ContainerSpec,
   computedArgumentsNote,
   containerFiles,
   createEnvironmentKeySetter,
   unreadFileNote,
-} from './container.ts';
-import { readDirectory } from './directory.ts';
-import { assume } from './wordings.ts';
+} from '../container.ts';
+import { readDirectory } from '../directory.ts';
+import { assume } from '../wordings.ts';
+import { machinesByService, replicaGroups } from './hosts.ts';
+import { hasDaemon, type Service, startedServices } from './services.ts';
 
-export function readComposeProject(model: ComposeModel, systems: PluginCatalog): SourceContents {
-  const { started, remarks } = startedServices(model, systems);
+/** The keys that cannot be imported, each with the reason. A known key that the import does not read affects no simulated host. */
+const REFUSED_KEYS: Readonly<Record<string, string>> = {
+  models: 'sets variables when the service starts',
+  provider: 'leaves the service to another program',
+  uts: 'gives the container the name of its machine',
+};
+
+export function readComposeProject(
+  project: ComposeProject,
+  systems: PluginCatalog,
+): SourceContents {
+  const { started, remarks } = startedServices(project, systems);
   const daemonServices = started.filter(hasDaemon);
   const specs = started.map(({ container }) => container.spec);
 
-  const baked = bakedFiles(model, systems, started);
+  const baked = bakedFiles(project, systems, started);
   const files = new Map(
     started.map((service) => [service, filesOf(service, baked.copies, systems)]),
   );
   const machines = machinesByService(
-    model,
+    project,
     started,
     [baked.copies, ...files.values()].flat(),
     systems,
@@ -54,8 +55,8 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
   );
   const usedBaked = bakedFilesInUse(baked.copies, copies, started);
 
-  const missingForDaemons = daemonServices.flatMap((service) => checkService(model, service));
-  checkNetworks(model, systems, daemonServices, files);
+  const missingForDaemons = daemonServices.flatMap((service) => checkService(project, service));
+  checkNetworks(project, systems, daemonServices, files);
 
   return {
     source: 'Docker Compose',
@@ -64,7 +65,7 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
     machines: [...machines.values()].flat(),
     software: specs.map(({ image }) => image),
     groups: replicaGroups(machines),
-    addresses: started.flatMap(({ field }) => extraHosts(field)),
+    addresses: started.flatMap(({ definition }) => definition.networks.extraHosts),
     assumptions: compact<Assumption>([
       ...remarks,
       unreadFileNote(specs),
@@ -72,7 +73,7 @@ export function readComposeProject(model: ComposeModel, systems: PluginCatalog):
       describeCutCommands(started),
       ...describeBakedFiles(usedBaked, baked),
       describeMissingFiles(missingForDaemons, started, usedBaked),
-      describeUnsetVariables(model, daemonServices),
+      describeUnsetVariables(project, daemonServices),
       describeGlobalServices(daemonServices),
     ]),
     editNew: (file) => createEnvironmentKeySetter(specs, systems, file),
@@ -100,7 +101,7 @@ function placeOnHosts(copies: readonly ConfFile[], machines: readonly SourceHost
 
 function describeCutCommands(started: readonly Service[]): Assumption | undefined {
   const services = started
-    .filter(({ field }) => isCommandCut(field))
+    .filter(({ definition }) => definition.isCommandCut)
     .map(({ container }) => container.spec.names[0]!);
   return services.length > 0 ? stated(assume('command-cut', { services })) : undefined;
 }
@@ -132,7 +133,7 @@ function describeMissingFiles(
 
 /** Call this only after reading the fields, since that is what fills `unset`. */
 function describeUnsetVariables(
-  { unset }: ComposeModel,
+  { unset }: ComposeProject,
   daemonServices: readonly Service[],
 ): Assumption | undefined {
   if (unset.size === 0) return undefined;
@@ -143,7 +144,9 @@ function describeUnsetVariables(
 }
 
 function describeGlobalServices(daemonServices: readonly Service[]): Assumption | undefined {
-  const services = daemonServices.filter(({ field }) => isGlobal(field)).map(({ name }) => name);
+  const services = daemonServices.flatMap(({ definition }) =>
+    definition.isGlobal ? definition.name : [],
+  );
   if (services.length === 0) return undefined;
   return weighedAsGuess(assume('global-services', { services }));
 }
@@ -155,13 +158,12 @@ function assumeIf(concernsDaemon: boolean, statement: Statement, supply: string)
 
 /** The files of the folder that no service mounts, which are assumed to be built into the images. */
 function bakedFiles(
-  { input, root }: ComposeModel,
+  { input, directory }: ComposeProject,
   systems: PluginCatalog,
   services: readonly Service[],
 ): SourceContents {
   const confPaths = systems.confFilesAmong(input.paths);
-  const projectDirectory = dirname(root.definitions.at(-1)?.value.file ?? input.directory);
-  const inProject = confPaths.filter((path) => path.startsWith(projectDirectory + sep));
+  const inProject = confPaths.filter((path) => path.startsWith(directory + sep));
   const candidates = inProject.length > 0 ? inProject : confPaths;
 
   const specs = services.map(({ container }) => container.spec);
@@ -219,43 +221,39 @@ function usesOnlyStockImages(services: readonly Service[]): boolean {
 }
 
 /** Reports unsupported fields and missing files. Returns the missing files that may have a substitute in the folder. */
-function checkService(model: ComposeModel, { field, container }: Service): string[] {
-  const { input } = model;
-  checkFields(input, field);
-
-  const mode = networkMode(field);
-  const owner = namespaceOwner(field);
-  if (mode.text === 'none' || (owner !== undefined && !serviceNamed(model, owner))) {
-    const why = `takes the service out of the project's networks`;
-    input.reportUnsupported(`network_mode: ${mode.text}`, why, mode.at());
+function checkService(project: ComposeProject, { definition, container }: Service): string[] {
+  const { input } = project;
+  for (const { name, valueAt, isKnown, isExtension } of definition.keys) {
+    if (Object.hasOwn(REFUSED_KEYS, name))
+      input.reportUnsupported(name, REFUSED_KEYS[name]!, valueAt);
+    else if (!isKnown && !isExtension) reportUnknownKey(input, name, valueAt);
   }
 
-  return container.missing.flatMap(({ field, path, named, isExternal }) => {
+  const { mode } = definition.networks;
+  if (mode?.name === 'none' || (mode?.owner !== undefined && !project.serviceNamed(mode.owner))) {
+    const why = `takes the service out of the project's networks`;
+    input.reportUnsupported(`network_mode: ${mode.name}`, why, mode.at);
+  }
+
+  return container.missing.flatMap(({ field, path, at, isExternal }) => {
     const name = basename(path);
     const hasStandIn = input.paths.some((other) => basename(other) === name) || !name.includes('.');
     if (!isExternal && field !== 'env_file' && hasStandIn) return path;
     const code = isExternal ? 'import/external-file' : 'import/missing-file';
-    return input.report(code, { field, path }, named.at()) ?? [];
+    return input.report(code, { field, path }, at) ?? [];
   });
 }
 
 /** Reports services on separate networks. Simulated hosts all reach each other, so the simulation would hide that. */
 function checkNetworks(
-  { input, root }: ComposeModel,
+  { input }: ComposeProject,
   systems: PluginCatalog,
   services: readonly Service[],
   files: ReadonlyMap<Service, readonly ConfFile[]>,
 ): void {
-  const networksOf = ({ field }: Service) => {
-    const networks = field.get('networks');
-    const keys = [...networks.texts, ...networks.entries.map(([key]) => key)];
-    return (keys.length > 0 ? keys : ['default']).map((key) => {
-      const network = root.get('networks', key);
-      return network.get('name').text ?? network.get('external', 'name').text ?? key;
-    });
-  };
+  const networksOf = ({ definition }: Service) => definition.networks.attachedNames;
 
-  const attached = services.filter(({ field }) => !networkMode(field).exists);
+  const attached = services.filter(({ definition }) => !definition.networks.mode);
   for (const service of attached.filter(({ daemons }) => daemons.roles.length > 0)) {
     const disconnected = attached.filter(
       (other) => !networksOf(other).some((network) => networksOf(service).includes(network)),
@@ -267,8 +265,9 @@ function checkNetworks(
     const unreachable = disconnected.find(({ container }) =>
       container.spec.names.some((name) => named.includes(name)),
     );
-    const at = service.field.at();
-    if (unreachable)
-      input.report('import/no-network', { name: service.name, other: unreachable.name }, at);
+    if (!unreachable) continue;
+
+    const { name, bodyAt } = service.definition;
+    input.report('import/no-network', { name, other: unreachable.definition.name }, bodyAt);
   }
 }

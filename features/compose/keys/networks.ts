@@ -1,0 +1,97 @@
+/** The networks of a service, and its names and addresses in them. */
+
+import { compact, unique } from '../../../core/base/util/lists.ts';
+import type { Span } from '../../../core/plugin/values/source.ts';
+import type { ComposeField } from '../fields/field.ts';
+import type { ComposeModel } from '../fields/model.ts';
+import { keysOf, type WrittenKey } from './known.ts';
+
+export interface NetworkMode {
+  /** As it is written, such as `host` or `service:db`. */
+  readonly name: string | undefined;
+  /** The service or container whose network namespace is used. */
+  readonly owner: string | undefined;
+  readonly at: Span;
+}
+
+export class ServiceNetworks {
+  readonly #serviceName: string;
+  readonly #service: ComposeField;
+  readonly #model: ComposeModel;
+
+  constructor(serviceName: string, service: ComposeField, model: ComposeModel) {
+    this.#serviceName = serviceName;
+    this.#service = service;
+    this.#model = model;
+  }
+
+  /** The keys, under the project's `networks`, of those that it is attached to. */
+  get attached(): string[] {
+    const networks = this.#service.get('networks');
+    const keys = [...networks.texts, ...networks.entries.map(([key]) => key)];
+    return keys.length > 0 ? keys : ['default'];
+  }
+
+  /** The same networks by their names in Docker, which several keys may share. */
+  get attachedNames(): string[] {
+    return this.attached.map((key) => {
+      const network = this.#model.root.get('networks', key);
+      return network.get('name').text ?? network.get('external', 'name').text ?? key;
+    });
+  }
+
+  /** What the service sets for each of its networks, such as `aliases`. */
+  get options(): WrittenKey[] {
+    return this.#attachments.flatMap((network) => keysOf(network));
+  }
+
+  get mode(): NetworkMode | undefined {
+    const mode = this.#service.get(this.#service.get('net').exists ? 'net' : 'network_mode');
+    if (!mode.exists) return undefined;
+
+    const name = mode.text;
+    return { name, owner: /^(?:service|container):(.*)/.exec(name ?? '')?.[1], at: mode.at() };
+  }
+
+  get hostname(): string | undefined {
+    return this.#service.get('hostname').text;
+  }
+
+  /** All names by which other services reach it, its own first. */
+  get names(): string[] {
+    const name = this.#serviceName;
+    const [host, domain, container] = ['hostname', 'domainname', 'container_name'].map(
+      (key) => this.#service.get(key).text,
+    );
+    const aliases = this.#attachments.flatMap((network) => network.get('aliases').texts);
+    const linked = [...this.#model.services.values()]
+      .flatMap((other) => [...other.get('links').texts, ...other.get('external_links').texts])
+      .map((link) => link.split(':'))
+      .flatMap(([target, alias]) => (target === name || target === container ? (alias ?? []) : []));
+
+    const fullName = host && domain && `${host}.${domain}`;
+    return unique(compact([name, host, fullName, container, ...aliases, ...linked]));
+  }
+
+  /** Its first `ipv4_address`. */
+  get fixedAddress(): string | undefined {
+    return this.#attachments.flatMap((network) => network.get('ipv4_address').text || [])[0];
+  }
+
+  /** The lines that `extra_hosts` adds to `/etc/hosts`. */
+  get extraHosts(): { name: string; address: string }[] {
+    const field = this.#service.get('extra_hosts');
+    const lines = [
+      ...field.texts,
+      ...field.entries.flatMap(([name, { texts }]) => texts.map((text) => `${name}=${text}`)),
+    ];
+    return lines.flatMap((line) => {
+      const [, name, address] = /^([^=:]+)[=:]\s*([\d.]+)$/.exec(line.trim()) ?? [];
+      return name && address ? [{ name, address }] : [];
+    });
+  }
+
+  get #attachments(): ComposeField[] {
+    return this.#service.get('networks').entries.map(([, network]) => network);
+  }
+}
