@@ -1,6 +1,7 @@
 /**
  * The form of a rule. A rule notes that a run proves less than it seems to, or shows a failure that no check has caught.
  * Each is a module in a `rules` directory, named after its code, that exports the rule and its `examples`.
+ * A rule that only words a decision says in its header where that is made: "Decided in FILE."
  *
  * After adding one, run `npm run generate`. That lists it in its directory's `index.ts`, in catalogue.json and in the docs.
  */

@@ -1,6 +1,8 @@
 /**
  * A JVM resolved a name only because its DNS cache still had it. The run is correct, but whether it passes may depend
  * on the age of that entry, and so on how long the cluster has been up.
+ *
+ * Decided in core/simulator/host/process/process-views.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

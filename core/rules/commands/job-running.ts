@@ -2,6 +2,8 @@
  * A background job outlives the run, so no check sees what it does later. The note only informs, because a strict run
  * settles it: a replay waits for the job, and then drops this note or replaces it (harm-pending.ts). A run that cannot
  * be replayed gets `check/not-verified`.
+ *
+ * Decided in core/timeline/assertions/job-disruptions.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -2,6 +2,8 @@
  * A pause, or a fault of a link or disk, harms only while it lasts. One that is healed at once has tested nothing. If a
  * check comes in between, the watch judges that instead. A fault with `if possible`, as in a saved finding, need not
  * have an effect.
+ *
+ * Decided in core/timeline/steps/fault.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -3,6 +3,9 @@
  *
  * The note only informs if the option may still be harmless: it repeats what applies anyway, the fault says so, or the
  * shell can use the step's `dir` itself.
+ *
+ * Decided in core/timeline/steps/fault.ts, core/runner/annotations/unused-ports.ts and
+ * core/zookeeper/client/option-checks.ts.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';

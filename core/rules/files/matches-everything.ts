@@ -1,4 +1,8 @@
-/** A matcher accepts every value, as `matches: .*` and an empty `contains` do, so its check cannot fail. */
+/**
+ * A matcher accepts every value, as `matches: .*` and an empty `contains` do, so its check cannot fail.
+ *
+ * Decided in core/plugin/matchers/matcher.ts and core/scenario/validate/checks.ts.
+ */
 
 import type { Example, Rule } from '../rule.ts';
 

@@ -3,6 +3,8 @@
  *
  * That is mostly harmless, or the template of another tool. But as a bare word of a command that is allowed to fail,
  * the braces are probably why it fails, and the step passes for the wrong reason.
+ *
+ * Decided in core/plugin/values/placeholders.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -4,6 +4,8 @@
  * Shells and Hadoop have this form too, so a variable or property that the scenario sets is not observed at all, and
  * neither is an uppercase name. The note only informs where the text may be meant literally, or where a script may set
  * any variable.
+ *
+ * Decided in core/scenario/validate/single-braces.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -1,6 +1,8 @@
 /**
  * A request to one server succeeded while that server was dead or paused. So the client fails over unseen, or caches
  * its reads, and a final read "from each server" may miss a replica that has lost data.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';

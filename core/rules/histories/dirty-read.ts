@@ -1,6 +1,8 @@
 /**
  * Clients have read values that were never acknowledged, and that a final read lacks. No write was lost, so the history
  * is valid for a set or a list. But the service has shown data that it later rolled back.
+ *
+ * Decided in core/timeline/workloads/histories.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';

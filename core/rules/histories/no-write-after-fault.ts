@@ -1,6 +1,8 @@
 /**
  * No write was acknowledged after the last fault or heal, although the service should be back: all faults are healed,
  * or affect only a minority. A service that stays down loses nothing, so its history passes.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';

@@ -1,6 +1,8 @@
 /**
  * No write was acknowledged after the last fault, and some fault was never healed. A correct service may stay down
  * then, but a service that stays down loses nothing, so the history shows no failover.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';

@@ -2,6 +2,8 @@
  * A server answered reads before the faults, is running, and refuses its final read although the faults are over. It
  * has not recovered, and its copy of the data went unchecked. A deposed leader rightly refuses, so the audit leaves out
  * a server whose place another has taken. The note refutes once the server has had a minute to recover.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -1,6 +1,8 @@
 /**
  * A running server that a fault has hit refuses its final read. It may be broken, or a follower that always refuses;
  * the reads before the faults do not say which. Either way, its copy of the data went unchecked.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -1,6 +1,8 @@
 /**
  * The final read of a running server got no clear answer, even after its retries. Whatever that server has lost went
  * unnoticed. This matters to a history that fails too, since its report may lack those losses.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -1,6 +1,8 @@
 /**
  * A write began and was acknowledged while every server was dead or paused. No service can do that, so the clients talk
  * to something else, or take an error for a success, and their history says nothing about the service.
+ *
+ * Decided in core/timeline/workloads/audit/auditor.ts.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';

@@ -4,6 +4,8 @@
  *
  * Each process has its own module variables, so those are not observed. A test may have made a global on purpose, to
  * count in it, so that note only informs.
+ *
+ * Decided in core/workers/process-globals.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

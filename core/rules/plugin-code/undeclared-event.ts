@@ -2,6 +2,8 @@
  * A plugin emits an event that it does not declare. No check or invariant can see it, so one that waits for the
  * misspelt event in vain, or forbids it, is vacuous. A plugin that declares no events at all may use them only for the
  * trace, and its note only informs.
+ *
+ * Decided in core/runner/undeclared-events.ts.
  */
 
 import { formatSuggestion } from '../../plugin/values/names.ts';

@@ -2,6 +2,8 @@
  * An event has a field that its declaration lacks. If it also lacks a declared field that is required or has a similar
  * name, that is probably a misspelling, and an invariant reads `undefined`. Otherwise it is a spare field, and the note
  * only informs.
+ *
+ * Decided in core/runner/undeclared-events.ts.
  */
 
 import { formatSuggestion } from '../../plugin/values/names.ts';

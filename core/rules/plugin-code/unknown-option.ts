@@ -4,6 +4,8 @@
  *
  * The field may also be a spare one of the caller's own record. So the note only informs, unless the field resembles an
  * option, or plainly asks for something.
+ *
+ * Decided in core/zookeeper/client/option-checks.ts.
  */
 
 import { formatSuggestion } from '../../plugin/values/names.ts';

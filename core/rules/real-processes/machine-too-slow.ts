@@ -1,6 +1,6 @@
 /**
  * Real processes run on the wall clock. If the machine stalls, a service gets more time than its limit allows, a fault
- * lasts longer, or a deadline is missed. features/services/stalls observes each step whose margin was smaller than the
+ * lasts longer, or a deadline is missed. features/services/stalls/judge.ts observes each step whose margin was smaller than the
  * stall, as for a `within: 1m` that was met after 59 s.
  *
  * The note only informs if the whole timeline had less than 200 ms of lag, which is the noise of any machine.

@@ -1,6 +1,8 @@
 /**
  * Unless the network is isolated, real processes talk to each other over the machine's own network. A partition or a
  * delay does not touch that traffic, so they survive it without having noticed.
+ *
+ * Decided in core/timeline/steps/missed-effects.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -3,6 +3,9 @@
  * nothing, and a power failure loses none of its unsynced data.
  *
  * On an isolated disk, the fault reaches the process. It still tests nothing if the service keeps its data elsewhere.
+ *
+ * Decided in core/timeline/steps/missed-effects.ts, features/services/faults/idle-faults.ts and
+ * features/services/outside-data/spared-data.ts.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';

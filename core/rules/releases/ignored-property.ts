@@ -1,6 +1,8 @@
 /**
  * The user has set a property that can change the result on a real cluster, and the simulation ignores it. A property
  * that has its default, or affects only speed, memory, logs or metrics, is not observed.
+ *
+ * Decided in core/runner/verdict/caveat-notes.ts and core/scenario/validate/suspect-names.ts.
  */
 
 import { formatList } from '../../plugin/values/problem.ts';

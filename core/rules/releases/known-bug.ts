@@ -1,6 +1,8 @@
 /**
  * The run has met a bug of the selected release that Quorate does not reproduce, so the real software would have failed
  * where the simulation passes. A bug that depends on a race only can fail, so it leaves the run unknown.
+ *
+ * Decided in core/runner/verdict/caveat-notes.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';

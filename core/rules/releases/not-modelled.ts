@@ -1,4 +1,8 @@
-/** The run has met something that is not modelled, and at which the real software may refuse or fail. */
+/**
+ * The run has met something that is not modelled, and at which the real software may refuse or fail.
+ *
+ * Decided in core/runner/verdict/caveat-notes.ts.
+ */
 
 import { joinTexts, type Text } from '../../base/errors/message.ts';
 import type { Example, Rule } from '../rule.ts';

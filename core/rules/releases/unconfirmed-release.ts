@@ -1,6 +1,8 @@
 /**
  * The run has simulated a release that was never compared with the real software. A cluster accepts that risk for one
  * release at a time, under `accepted-releases`.
+ *
+ * Decided in core/runner/verdict/unaccepted-releases.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -5,6 +5,8 @@
  *
  * A user's program declares no electorate, so for one of those, Quorate cannot tell a deposed leader. It notes the
  * signs of one instead.
+ *
+ * Decided in plugins/basics/checks/several-leaders.ts, plugins/basics/leaders.ts and plugins/programs/exclusive.ts.
  */
 
 import { msg } from '../../base/errors/message.ts';

@@ -5,6 +5,8 @@
  *
  * Likewise, a value of a step on several hosts, such as `${{ terms.stdout }}`, is that of the host that finished last.
  * If all hosts agree, it may be just what the author meant, and the note only informs.
+ *
+ * Decided in core/timeline/steps/host-results.ts and plugins/basics/checks/hosts.ts.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';

@@ -1,6 +1,8 @@
 /**
  * With `since`, a window opens in the past. The check passed only because it was true at that moment, and it is false
  * by the time its step runs. So it says nothing about what has happened since.
+ *
+ * Decided in core/timeline/steps/expect.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

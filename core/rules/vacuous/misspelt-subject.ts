@@ -1,6 +1,8 @@
 /**
  * A check or a command expects something to be absent, and its name is one typo away from a name that a command uses.
  * What never existed is absent whatever the cluster does, so `/stgaing` does not show that `/staging` stays deleted.
+ *
+ * Decided in core/scenario/validate/misspelt-absences.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

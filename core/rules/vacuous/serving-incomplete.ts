@@ -1,6 +1,8 @@
 /**
  * A client has confirmed `cluster: serving`, but could test only a part of what its system does. For example, YARN has
  * started a container, but the configuration does not say whether MapReduce must work.
+ *
+ * Decided in core/runner/clients/confirmed-run.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';

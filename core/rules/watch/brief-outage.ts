@@ -2,6 +2,8 @@
  * A check passed during an outage, and would have become false had a later step not ended it. The scenario's claim is
  * true, so the note only informs. It is given only if the time before the check merely happened to pass, and no `wait`
  * states it.
+ *
+ * Decided in core/timeline/watch/judge/waits.ts.
  */
 
 import { formatPlainSeconds, SECOND } from '../../simulator/kernel/time.ts';

@@ -1,6 +1,8 @@
 /**
  * A check passed, and was false again within seconds, although no later step had caused that. It caught a passing
  * state, such as a leader in the middle of an election. docs/reference/watch.md lists the changes that are excused.
+ *
+ * Decided in core/timeline/watch/judge/short-watch.ts.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';

@@ -1,6 +1,8 @@
 /**
  * A check had not reacted to the last fault when it passed. A replay waited at that point for the cluster's timeouts,
  * and saw it become false. So the scenario has passed only because it was quicker than the failure.
+ *
+ * Decided in core/timeline/watch/judge/long-watch.ts.
  */
 
 import { SECOND } from '../../simulator/kernel/time.ts';

@@ -1,6 +1,8 @@
 /**
  * The watch could not tell whether a check lasts. What was not observed is unknown, so that is no pass: a replay has
  * ended early, the run has failed after its last step, or it has real processes, and so cannot be replayed.
+ *
+ * Decided in core/timeline/watch/judge/notes.ts and core/timeline/watch/recorder/run-watch.ts.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';

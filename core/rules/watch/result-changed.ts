@@ -1,6 +1,8 @@
 /**
  * The timeline ends with a command that only reads, and expects something of it. That is a check too, so the watch
  * repeats the command, and it gave another result. There is no note if a step of the timeline expects that change.
+ *
+ * Decided in core/timeline/watch/judge/query-watch.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';

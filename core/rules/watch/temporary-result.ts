@@ -2,6 +2,8 @@
  * A command that only reads has given the expected result, but gave another when the watch repeated it in a replay
  * without the later steps. It came in the middle of the timeline, so its author may have meant only that moment, and
  * nothing is refuted, as it is in result-changed.ts. The normal end of a job or a phase is no such change.
+ *
+ * Decided in core/timeline/watch/judge/query-watch.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';

@@ -2,6 +2,8 @@
  * A fault killed the workload during the measured period. A dead client sees no errors and no outage, so an upper limit
  * on a metric is met by default. The check observes this as a doubt, unless a larger value could not have changed its
  * verdict.
+ *
+ * Decided in plugins/basics/checks/measure.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

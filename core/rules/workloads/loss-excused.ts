@@ -1,6 +1,8 @@
 /**
  * An invariant has allowed a loss of data because the scenario asked for it, as with a forced format. The scenario
  * makes no claim about that data, so the note only informs.
+ *
+ * Decided in core/timeline/assertions/invariants.ts.
  */
 
 import type { Text } from '../../base/errors/message.ts';

@@ -6,6 +6,8 @@
  * - `lost` of a workload that never reads its writes back. The note only informs while the invariants would fail a run
  *   that loses data, and in a saved finding, which checks `lost` of every workload.
  * - A plugin's metric that never had a value. The note only informs, since some get one only if things go wrong.
+ *
+ * Decided in plugins/basics/checks/measure.ts.
  */
 
 import type { Facts, Text } from '../../base/errors/message.ts';

@@ -1,6 +1,8 @@
 /**
  * A total such as `acknowledged` never falls, so the work from before a fault meets a lower limit whatever the fault
  * has done. The check observes this if nothing at all has been added since the last fault.
+ *
+ * Decided in plugins/basics/checks/measure.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

@@ -2,6 +2,8 @@
  * A check of `acknowledged` after a fault is usually meant to show that the service works again. But a server without a
  * quorum may still answer reads. The check observes this as a doubt if it has `since` or `during`, and would not have
  * passed without the reads.
+ *
+ * Decided in plugins/basics/checks/measure.ts.
  */
 
 import type { Example, Rule } from '../rule.ts';

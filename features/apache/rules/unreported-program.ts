@@ -1,4 +1,8 @@
-/** A check counts process events that real hosts may not report, so "it never happened" can hold without evidence. */
+/**
+ * A check counts process events that real hosts may not report, so "it never happened" can hold without evidence.
+ *
+ * Decided in features/apache/support/unreported-programs.ts.
+ */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';
 

@@ -1,6 +1,8 @@
 /**
  * A process has made a call that an isolated disk does not support, and got an error that a real disk would not give.
  * That only makes a run harder, so a pass stands and the note only informs. A failure becomes unknown.
+ *
+ * Decided in features/machine/disk/server/file-system.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

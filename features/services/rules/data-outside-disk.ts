@@ -1,6 +1,8 @@
 /**
  * A power failure loses unsynced data only on the isolated disk. If a service has written elsewhere, on this
  * machine or in the writable layer of its container, that data is safer than it would be on a real host.
+ *
+ * Decided in features/services/outside-data/shared-files.ts and features/services/outside-data/spared-data.ts.
  */
 
 import { msg } from '../../../core/base/errors/message.ts';

@@ -1,6 +1,8 @@
 /**
  * If a host has the name of a role, `count: NameNode` counts that host, although its author probably means the daemons.
  * The check observes this as a doubt, which counts only if counting the daemons would have changed the verdict.
+ *
+ * Decided in plugins/basics/checks/count.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

@@ -2,6 +2,8 @@
  * A check of a list of processes holds only if it does for all at once. Under `never` or `not`, that is rarely what is
  * meant: one of them has died, and the step passes. The check observes this as a doubt, which counts only if "any of
  * them" would have changed the verdict.
+ *
+ * Decided in plugins/basics/checks/subject.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

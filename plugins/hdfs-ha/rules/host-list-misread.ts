@@ -1,6 +1,8 @@
 /**
  * The NameNode reads its list of included or excluded hosts otherwise than it was probably meant, and reports no error.
  * The real one does the same, so the run is right, and the note only informs.
+ *
+ * Decided in plugins/hdfs-ha/namenode/blocks/host-lists.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

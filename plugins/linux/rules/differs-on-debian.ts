@@ -1,6 +1,8 @@
 /**
  * Hosts are Debian 12, except that they have jq 1.8 in place of 1.6, and always start sshd. Where Debian 12 would give
  * another result, the run does not show what a real host does.
+ *
+ * Decided in plugins/linux/commands/jq.ts and plugins/linux/commands/systemctl.ts.
  */
 
 import { msg } from '../../../core/plugin/internal.ts';

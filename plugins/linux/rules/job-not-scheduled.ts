@@ -1,6 +1,8 @@
 /**
  * Simulated hosts have no scheduler, such as `at`, `cron` or `systemd-run`. A job that a script hands to one never
  * runs, so a planned disruption does not happen.
+ *
+ * Decided in plugins/linux/commands/unmodelled.ts and plugins/linux/lib/errors.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

@@ -1,6 +1,8 @@
 /**
  * The branches of `parallel` share the shell of a host. If one sets a variable, and reads it after another has
  * overwritten it, both go on with the same value, and one tests something else than it says.
+ *
+ * Decided in plugins/linux/shell/overwrites.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

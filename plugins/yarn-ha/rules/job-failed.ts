@@ -2,6 +2,8 @@
  * An application whose job has failed is `FINISHED` too; only its final status tells. Whoever checks `is: FINISHED`
  * alone probably means that it has succeeded. The check observes this as a doubt, which counts only if comparing the
  * status would have changed the verdict.
+ *
+ * Decided in plugins/yarn-ha/expectations/application.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';

@@ -1,6 +1,8 @@
 /**
  * `cluster: redundant` has held because all NodeManagers are running, but fewer than two of them could run a MapReduce
  * job. The cluster file says that MapReduce runs on YARN.
+ *
+ * Decided in plugins/yarn-ha/redundancy.ts.
  */
 
 import type { Example, Rule } from '../../../core/rules/rule.ts';
