@@ -3,6 +3,7 @@
  * result, and `quorate assess` runs it from memory. See docs/import.md for the sources.
  */
 
+export type { ImportProblems } from '../source-files/input.ts';
 export { isUrl, withoutCredentials } from '../source-files/url.ts';
 export {
   BROKEN_WITHOUT_FAULT,
@@ -28,7 +29,6 @@ export {
 export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
-export type { ImportProblems } from '../source-files/input.ts';
 export { CLUSTER_FILE } from './imported.ts';
 export { sourceForLoader } from './load-project.ts';
 export {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import type { MemberLaunch } from '../../../../features/services/members/started-commands.ts';
 import {
   isMarkerOfOtherHost,
   type OutsideFile,
 } from '../../../../features/services/outside-data/outside-files.ts';
-import type { MemberLaunch } from '../../../../features/services/members/started-commands.ts';
 import { stub } from '../../../support/stub.ts';
 
 const launch = (host: string, command: string) =>
