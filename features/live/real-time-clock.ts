@@ -1,5 +1,5 @@
 /**
- * The clock of `quorate serve`: paces virtual time by the wall clock, and timestamps the inputs.
+ * The clock of `quorate serve` and of real members: paces virtual time by the wall clock, and timestamps the inputs.
  *
  * A simulation normally jumps to its next event, which would expire a real client's session before it could send a
  * heartbeat. So after the setup (`begin`), `due` holds each event back until the wall clock reaches it. Even when the
@@ -16,7 +16,7 @@
  * of the hosts, and reach them after its session had expired.
  *
  * Once stamped, an input is an ordinary message. A run is thus a function of its scenario, seed and inputs, and a
- * recording of the inputs (`recording.ts`) replays to the same trace without sockets or a wall clock. The trace
+ * recording of the inputs (`recording/`) replays to the same trace without sockets or a wall clock. The trace
  * includes a checksum of the bytes sent to each client. This holds only if nothing outside changes the simulation
  * except through `push`. `onInputs` records each batch before it takes effect, so an input that hangs the run is
  * recorded too.

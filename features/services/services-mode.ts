@@ -12,7 +12,11 @@ import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { RunObserver } from '../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
-import { failOnExitAtStart, observeUnusableClients, restartObserver } from './exits/exits.ts';
+import {
+  failOnExitAtStart,
+  observeUnusableClients,
+  restartObserver,
+} from './exits/failed-starts.ts';
 import { MemberExits } from './exits/member-exits.ts';
 import { earlyEndObserver } from './faults/early-end.ts';
 import { observeIdleDiskFaults } from './faults/idle-faults.ts';

@@ -8,4 +8,4 @@ export { exclusiveOf } from './exclusive.ts';
 export { programRole, type StartScript } from './role.ts';
 export { lineReader } from './states.ts';
 export { traceOf } from './trace.ts';
-export { serviceOf } from './workload/service.ts';
+export { serviceOf } from './workload/clients.ts';

@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { readHadoopXml } from '../../core/stdlib/formats/hadoop-xml.ts';
-import { fetchJars } from '../../features/apache/install/maven.ts';
+import { fetchJars } from '../../features/apache/install/fetch-jars.ts';
 import { CORE_SITE } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { HADOOP } from '../../plugins/hadoop-common/releases.ts';
 import { HBASE_SITE } from '../../plugins/hbase/conf/places.ts';

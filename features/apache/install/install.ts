@@ -14,10 +14,10 @@ import { missingSandboxTools, missingSoftware } from '../../machine/tools/progra
 import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import type { RealPlugin } from '../plugins.ts';
 import { versionsOf } from '../releases.ts';
+import { fetchJars } from './fetch-jars.ts';
 import { type InstallStep, runInstallSteps } from './install-steps.ts';
 import { findJdks, type Jdk } from './jdk.ts';
 import { chooseJdk, describeMissingJdk, type Missing } from './jdk-choice.ts';
-import { fetchJars } from './maven.ts';
 import { type CachedSoftware, softwareOf } from './software.ts';
 
 /** Plain data, so that it can be sent to the thread of a run. */

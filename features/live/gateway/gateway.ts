@@ -6,6 +6,8 @@
  * port. It originates in the outside lane, which has its own network stack at 127.0.0.1, or in a stand-in process if
  * the client is placed on a simulated host (`core/simulator/host/outside/stand-ins.ts`). Each neighbour is one more
  * lane. The role with `isServed` declares everything that is specific to a product, as its `serving`.
+ *
+ * It also emits what the simulation asks of real members: starts and signals, and faults of their links and disks.
  */
 
 import { EventEmitter } from 'node:events';

@@ -16,7 +16,7 @@
  * `done` answers the oldest open request. Network calls bypass that queue, since connecting to a paused process can
  * take long. `handle` delays a start until earlier kills are complete, or a restarted member could find its port taken.
  *
- * `reportExit` reports an exit after waiting a bounded time for the descendants to end and the pipes to drain, so the
+ * `reportExit` reports an exit once the descendants have ended, and after a bounded wait for the pipes to drain, so the
  * run sees a crash's last lines before the exit. While a process lives, `OutputForwarder` stops reading its pipes
  * whenever the run has yet to confirm too many earlier lines, so that endless output blocks the process instead of
  * filling memory.

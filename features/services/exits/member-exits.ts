@@ -1,4 +1,7 @@
-/** The members that have exited although no step has stopped them, and whether a check has expected it. */
+/**
+ * The members that have exited although no step has stopped them, and whether a check has expected it. The stand-in
+ * (core/simulator/host/outside/stand-ins.ts) tells such an exit from one that a signal has asked for.
+ */
 
 import { unique } from '../../../core/base/util/lists.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';

@@ -1,6 +1,6 @@
 /**
  * `--keep-logs`: saves the programs' output as it arrives, and their files, their data and the workloads' histories at
- * the end. `folder/complete.ts` adds what depends on the final verdict.
+ * the end. `complete.ts` adds what depends on the final verdict.
  */
 
 import { join, posix } from 'node:path';

@@ -1,7 +1,7 @@
 /**
  * The default network of real processes: each host has a real network, which follows the links, power and ports of the
  * simulated one. A simulated host passes its link, power and address commands to the outside lane, and
- * `features/machine/network` applies them, as it does for Apache's software. Each host's keeper runs inside the host's namespaces,
+ * `IsolatedHost` applies them. Each host's keeper runs inside the host's namespaces,
  * opens the sockets that join the two networks, and hands them to the gateway.
  */
 
