@@ -58,10 +58,6 @@ export class WrittenKey {
     return this.name.startsWith('x-');
   }
 
-  get isKnown(): boolean {
-    return (SERVICE_KEYS as readonly string[]).includes(this.name.split('.')[0]!);
-  }
-
   get isTurnedOff(): boolean {
     return ['no', 'false'].includes(this.#value.text ?? '');
   }
@@ -69,6 +65,10 @@ export class WrittenKey {
 
 export function keysOf(map: ComposeField, prefix = ''): WrittenKey[] {
   return map.entries.map(([name, value]) => new WrittenKey(prefix + name, value));
+}
+
+export function isKnownKey(name: string): boolean {
+  return (SERVICE_KEYS as readonly string[]).includes(name);
 }
 
 export function reportUnknownKey(input: ImportInput, name: string, at: Span): void {

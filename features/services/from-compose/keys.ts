@@ -1,7 +1,7 @@
 /** Accounts for every key of a service, so that none is ignored silently. */
 
 import type { Span } from '../../../core/plugin/values/source.ts';
-import { reportUnknownKey } from '../../compose/keys/known.ts';
+import { isKnownKey, reportUnknownKey } from '../../compose/keys/known.ts';
 import type { ComposeService } from '../../compose/service.ts';
 import type { RemarkCode } from './remarks.ts';
 import type { Conversion } from './service.ts';
@@ -48,7 +48,7 @@ export function checkKeys(service: ComposeService, conversion: Conversion): void
 
     const { at, isTurnedOff } = key;
     if (Object.hasOwn(REFUSED, name)) refuse(conversion, name, REFUSED[name]!, key.valueAt);
-    else if (!key.isKnown) reportUnknownKey(project.input, name, at);
+    else if (!isKnownKey(name.split('.')[0]!)) reportUnknownKey(project.input, name, at);
     else if (!isTurnedOff) remarks.push({ code: remarkFor(name), subject: name, at });
   }
 

@@ -205,6 +205,7 @@ const REFUSED: Readonly<Record<string, Texts>> = {
   'import/syntax for a cycle': { 'compose.yaml': project('init: true', 'include: [compose.yaml]') },
   'import/unknown-service for a cycle': { 'compose.yaml': project('extends: nn') },
   'import/unknown-field for a misspelling': { 'compose.yaml': project('enviroment: {A: 1}') },
+  'import/unknown-field for a dotted path': { 'compose.yaml': project('deploy.replicas: 3') },
   'import/bad-variable for a key of Hadoop': {
     'compose.yaml': project('environment: {A: "${a.b}"}'),
   },

@@ -9,7 +9,7 @@ import {
   weighedAsGuess,
 } from '../../../../core/plugin/declarations/assumption.ts';
 import type { Statement } from '../../../../core/plugin/declarations/statement.ts';
-import { reportUnknownKey } from '../../../compose/keys/known.ts';
+import { isKnownKey, reportUnknownKey } from '../../../compose/keys/known.ts';
 import type { ComposeProject } from '../../../compose/project.ts';
 import type { ConfFile, SourceContents, SourceHost } from '../../reading.ts';
 import type { PluginCatalog } from '../../systems.ts';
@@ -223,10 +223,10 @@ function usesOnlyStockImages(services: readonly Service[]): boolean {
 /** Reports unsupported fields and missing files. Returns the missing files that may have a substitute in the folder. */
 function checkService(project: ComposeProject, { definition, container }: Service): string[] {
   const { input } = project;
-  for (const { name, valueAt, isKnown, isExtension } of definition.keys) {
+  for (const { name, valueAt, isExtension } of definition.keys) {
     if (Object.hasOwn(REFUSED_KEYS, name))
       input.reportUnsupported(name, REFUSED_KEYS[name]!, valueAt);
-    else if (!isKnown && !isExtension) reportUnknownKey(input, name, valueAt);
+    else if (!isKnownKey(name) && !isExtension) reportUnknownKey(input, name, valueAt);
   }
 
   const { mode } = definition.networks;
