@@ -34,7 +34,8 @@ export function sampled<T>(
 
 /** A scenario's directory also has its saved outcome. */
 export function scenarioEntry({ file, name, cluster }: ScenarioModel): Entry {
-  const plugins = cluster.plugins.map((plugin) => `plugins/${plugin}`);
+  const declared = cluster.plugins.includes('node') ? ['programs'] : [];
+  const plugins = [...cluster.plugins, ...declared].map((plugin) => `plugins/${plugin}`);
   return { name: `${file}: ${name}`, paths: [dirname(fromRoot(file)), ...plugins] };
 }
 

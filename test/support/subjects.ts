@@ -9,6 +9,17 @@ const SPLIT_DIRECTORIES = ['core', 'features', 'plugins', 'tools'];
 /** For the directories of `test/` whose sources are not just the directory of the same name. */
 const OTHER_SOURCES: Readonly<Record<string, readonly string[]>> = {
   apache: ['plugins'],
+  'features/apache': ['features/apache', 'features/machine'],
+  'features/import': ['features/import', 'features/compose', 'features/source-files'],
+  'features/live': ['features/live', 'features/serve'],
+  'features/serve': ['features/serve', 'features/live'],
+  'features/services': [
+    'features/services',
+    'features/machine',
+    'features/live',
+    'features/compose',
+    'plugins/programs',
+  ],
   'node-apis': ['core/workers', 'plugins/node'],
   types: ['core/plugin', 'core/result', 'features/test-api'],
   package: ['package.json', 'bin', 'templates', 'examples', 'tools/build'],
