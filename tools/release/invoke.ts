@@ -81,7 +81,13 @@ const REAL_TIME = new RegExp(
 /** With the comment around it, in each syntax. */
 const OWN_CHECKSUM = /(# |\n<!-- |,\n {2}"\$comment": ")Quorate may replace .*: \w+( -->\n|"|\n)/g;
 
-/** Masks what differs between two runs of one build: real time, checksums, progress, paths and free ports. */
+/** The path by which `init` refers to the clone that runs. */
+const CLONE =
+  /(?<=npm pack --quiet )\S+|(?<=points editors to |\$schema=)\S+(?=\/schemas\/|\/schemas\. )/g;
+/** That of an exploration covers the build. */
+const REPORT_ID = /(?<="id": ?")[\da-f]{32}(?=")/;
+
+/** Masks what differs between two runs of the same code: real time, checksums, progress, paths, free ports and tokens. */
 export function withoutMachine(text: string): string {
   return text
     .replace(/^ \d+ of \d+ storms, .*\n/gm, '')
@@ -91,5 +97,8 @@ export function withoutMachine(text: string): string {
     .replace(/(?<="wallTimeMs": ?| time="|duration_ms: )[\d.]+/g, '0')
     .replace(/(?<=Ctrl-C ends it\.\n).+/, '<time and trace>')
     .replace(/(?<="quorate": "file:)[^"]+/, '<package>')
-    .replace(/(?<=127\.0\.0\.1:)\d{5}/g, '<port>');
+    .replace(/(?<=127\.0\.0\.1:)\d{5}/g, '<port>')
+    .replace(/(?<=<port>\/)[\w-]{22}/g, '<token>')
+    .replace(CLONE, '<clone>')
+    .replace(REPORT_ID, '<hash>');
 }

@@ -47,7 +47,9 @@ test.each(tested)('%s', async (name, invocation) => {
   const transcript = `$ quorate ${invocation.command}\n${isJsonOnly ? '' : formatTexts(outputs)}`;
   const json = source === undefined ? '' : `--- JSON\n${formatJson(JSON.parse(source))}\n`;
   const snapshot = `${transcript}${json}--- exit code ${outputs.code}\n`;
-  await expect(withoutClone(withoutHashes(snapshot))).toMatchFileSnapshot(`${GOLDEN}/${name}.txt`);
+  await expect(withoutVersion(withoutHashes(snapshot))).toMatchFileSnapshot(
+    `${GOLDEN}/${name}.txt`,
+  );
 });
 
 test('every subcommand has an invocation', async () => {
@@ -78,14 +80,10 @@ function formatJson(value: unknown, indent = ''): string {
 
 /** Any change of the simulation changes a hash. `npm run compare:release` compares them. */
 function withoutHashes(text: string): string {
-  return text
-    .replace(/(?<=<port>\/)[\w-]{22}/g, '<token>')
-    .replace(/\b(?=\d*[a-f])[\da-f]{12,}\b|(?<=trace )\d{12}\b/g, '<hash>');
+  return text.replace(/\b(?=\d*[a-f])[\da-f]{12,}\b|(?<=trace )\d{12}\b/g, '<hash>');
 }
 
-/** `init` names the clone that runs, and its packed file. */
-function withoutClone(text: string): string {
-  return text
-    .replace(/(?<=npm pack --quiet )\S+|(?<=points editors to )\S+(?=\/schemas)/g, '<clone>')
-    .replace(/quorate-[\d.]+\.tgz/g, 'quorate-<version>.tgz');
+/** `init` names the packed file of the clone that runs. */
+function withoutVersion(text: string): string {
+  return text.replace(/quorate-[\d.]+\.tgz/g, 'quorate-<version>.tgz');
 }
