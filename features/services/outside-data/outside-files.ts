@@ -5,7 +5,16 @@
  * directory, or at a path that the program names, anybody may have written it. There it counts only if it is read back.
  */
 
-import { fstatSync, readFileSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  fstatSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  type Stats,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { threadId } from 'node:worker_threads';
@@ -20,8 +29,8 @@ const LOG_NAME = /\.(log|out|err)$/;
 const ABSOLUTE_PATH = /(?<=^|[\s=:,'"<>])(?:\/[\w.@+-]+)+/g;
 /** These are large, and no service keeps its data there. */
 const UNSEARCHED = ['.git', 'node_modules'];
-/** Editors and build tools keep writing and reading these while a test runs. */
-const TOOL_DIRECTORY = /^\.(.*cache|gradle|idea|next|quorate.*|venv|vscode)$/;
+/** Editors and build tools keep writing and reading these while a test runs. `.cache` itself may be any program's. */
+const TOOL_DIRECTORY = /^\.(.+cache|gradle|idea|next|quorate.*|venv|vscode)$/;
 const KERNEL_PATH = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;
 
 export interface OutsideFile {
@@ -91,7 +100,26 @@ export function findSharedFiles(
 
 /** A working directory, and those below it in which a service may keep files. */
 export function projectDirectories(root: string, maxFiles: number): ReadonlySet<string> {
-  return search([root], maxFiles, isToolEntry).directories;
+  const directories = new Set(search([root], maxFiles, isToolEntry).directories);
+  // Iterating a Set also visits what is added meanwhile.
+  for (const directory of directories) {
+    const room = maxFiles - directories.size;
+    if (room <= 0) break;
+
+    for (const linked of search(linkTargetsIn(directory), room, isToolEntry).directories)
+      directories.add(linked);
+  }
+  return directories;
+}
+
+/** The directory of a linked file stands for that file. */
+function linkTargetsIn(directory: string): string[] {
+  return entriesOf(directory)
+    .filter((entry) => entry.isSymbolicLink() && !isToolEntry(entry.name))
+    .map(({ name }) => join(directory, name))
+    .filter((link) => existsSync(link))
+    .map((link) => realpathSync(link))
+    .map((target) => (statusOf(target)?.isDirectory() ? target : dirname(target)));
 }
 
 export function hasLogName(path: string): boolean {

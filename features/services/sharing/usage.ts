@@ -10,7 +10,7 @@ export interface Usage {
   readonly cores: number;
   /** The peak. */
   readonly memoryMb: number;
-  /** A file that a process had open for writing, and that another run would share. */
+  /** A file that a process had open for writing or had locked, and that another run would share. */
   readonly outsideFile?: string | undefined;
 }
 
@@ -27,6 +27,8 @@ const CLOCK_TICK_MS = 10;
 const THREAD_MEMORY_MB = 200;
 /** The directories of a run, a host's own mounts, the JVM's counters, and files without a name. */
 const PRIVATE_FILE = /\/quorate-(real|disk)-\w+\/|^\/(dev|proc)\/|\/hsperfdata_| \(deleted\)$/;
+/** A read-only descriptor can hold one too. */
+const EXCLUSIVE_LOCK = /^lock:.* WRITE /m;
 
 /**
  * Returns a function that ends the measurement. Linux only.
@@ -102,7 +104,8 @@ function sharedFilesOf(pid: number): string[] {
       // The permissions of the link show how the file was opened.
       const isWritable = (lstatSync(link).mode & constants.S_IWUSR) !== 0;
       const status = statSync(link);
-      return isWritable && status.isFile() && !isOwnOutput(status) ? path : [];
+      if (!status.isFile() || isOwnOutput(status)) return [];
+      return isWritable || EXCLUSIVE_LOCK.test(readProc(pid, `fdinfo/${descriptor}`)) ? path : [];
     } catch {
       // The file has been closed.
       return [];
