@@ -163,10 +163,20 @@ async function evaluateWithImports(evaluate: () => Exports): Promise<Exports> {
       return await evaluate();
     } catch (error) {
       if (!(error instanceof NotImported)) throw error;
-      importedPublicModules.set(
-        error.message,
-        await importFromPackage(PUBLIC_MODULES[error.message]!),
-      );
+      const module = await importFromPackage(PUBLIC_MODULES[error.message]!);
+      freezeExports(module);
+      importedPublicModules.set(error.message, module);
     }
+  }
+}
+
+/** They outlive every run, so a plugin must not be able to keep anything on them, as in `ProgramError.count = 1`. */
+function freezeExports(module: object): void {
+  for (const exported of Object.values(module)) {
+    if (typeof exported !== 'function' && exported?.constructor !== Object) continue;
+
+    Object.freeze(exported);
+    for (const member of Object.values(exported))
+      if (typeof member === 'function') Object.freeze(member);
   }
 }

@@ -29,6 +29,8 @@ const CLASSES =
 const NAMESPACES = 'globalThis Math JSON Reflect console process';
 /** Node's own properties of these objects look like added ones, since they are enumerable. */
 const WITH_ENUMERABLE_NATIVE_KEYS = ['process', 'console', 'Error', 'Buffer', 'Buffer.prototype'];
+/** Node and test runners keep properties on their functions. */
+const WITH_NODE_METHODS = ['globalThis', 'process', 'console'];
 
 let builtIns: readonly BuiltIn[] | undefined;
 
@@ -40,21 +42,29 @@ function listBuiltIns(): BuiltIn[] {
     Reflect.get(holder, 'prototype'),
   ]);
 
-  return [...NAMESPACES.split(' ').map(globalEntry), ...classes, ...prototypes].map(
-    ([name, holder]) => {
-      const isNative = (key: string | symbol) =>
-        WITH_ENUMERABLE_NATIVE_KEYS.includes(name) ||
-        key === 'global' ||
-        !Object.prototype.propertyIsEnumerable.call(holder, key) ||
-        // Node loads some globals at their first use, and then replaces the getter.
-        !hasPlainValue(holder, key);
+  const named = [...NAMESPACES.split(' ').map(globalEntry), ...classes];
+  const methods = named.filter(([name]) => !WITH_NODE_METHODS.includes(name)).flatMap(methodsOf);
 
-      return {
-        nameParts: name.split('.'),
-        holder,
-        ownKeys: new Set(Reflect.ownKeys(holder).filter(isNative)),
-      };
-    },
+  return [...named, ...prototypes, ...methods].map(([name, holder]) => {
+    const isNative = (key: string | symbol) =>
+      WITH_ENUMERABLE_NATIVE_KEYS.includes(name) ||
+      key === 'global' ||
+      !Object.prototype.propertyIsEnumerable.call(holder, key) ||
+      // Node loads some globals at their first use, and then replaces the getter.
+      !hasPlainValue(holder, key);
+
+    return {
+      nameParts: name.split('.'),
+      holder,
+      ownKeys: new Set(Reflect.ownKeys(holder).filter(isNative)),
+    };
+  });
+}
+
+/** A function such as `JSON.parse` can hold properties too. */
+function methodsOf([name, holder]: [string, object]): [string, object][] {
+  return Object.entries(Object.getOwnPropertyDescriptors(holder)).flatMap(([key, { value }]) =>
+    typeof value === 'function' && key !== 'prototype' ? [[`${name}.${key}`, value]] : [],
   );
 }
 

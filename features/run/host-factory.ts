@@ -1,6 +1,6 @@
 /** The entry point for host threads: builds the machines of a run, importing the plugins. */
 
-import { hasLastingEffects } from '../../core/plugin/loading/lasting-effects.ts';
+import { hasLoadedUserPlugin } from '../../core/plugin/loading/lasting-effects.ts';
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import { buildMachines } from '../../core/runner/machines.ts';
 import { filterConsole } from '../../core/runner/plugin-console.ts';
@@ -14,5 +14,5 @@ export const hostFactory: MachineFactory = {
     await filterConsole(loadConsoleMask, spec.console);
     return buildMachines(spec, lanes, IMPORT_SOURCE);
   },
-  isThreadReusable: () => !hasLastingEffects(),
+  isThreadReusable: () => !hasLoadedUserPlugin(),
 };

@@ -1,9 +1,9 @@
 /**
- * Tracks whether a user's plugin may have changed this thread for good. If none has, a later run cannot tell the
- * thread from a new one, even after an edit of the plugin, because each run evaluates all its modules again.
+ * Tracks whether a user's plugin may have changed this thread for good. No test can prove that it has not, so a thread
+ * that has run one is never given to other hosts, or to an edited plugin.
  *
- * A plugin is harmless if it imports nothing but Quorate and its own files, and the globals that it names are still as
- * they were. Any doubt means a new thread, which only costs time.
+ * The main thread of `--watch` only loads plugins, for validation. It stays if they import nothing but Quorate and
+ * their own files, and the globals that they name are still as they were.
  */
 
 import type { PluginCode } from '../../workers/built-in-objects.ts';
@@ -25,6 +25,10 @@ export function rememberGlobals(): void {
 export function trackEffects(path: string, code: PluginCode, isReloadable: boolean): void {
   codeOfPlugins.set(path, code);
   hasFoundEffects ||= !isReloadable || mayHaveEffects(code);
+}
+
+export function hasLoadedUserPlugin(): boolean {
+  return untouchedGlobals !== undefined;
 }
 
 export function hasLastingEffects(): boolean {

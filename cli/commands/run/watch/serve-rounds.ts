@@ -1,9 +1,10 @@
 /**
  * The child process of `--watch`. Each round is a whole `quorate run`, which reads all files again.
  *
- * Only the pool of threads passes from one round to the next. That is as safe as running several scenarios in one
- * command: built-in plugins have no state, and a user's plugin is evaluated again for each run. A round must ask for
- * this with `keepPool`, and otherwise the process exits. So nothing survives an unexpected error.
+ * Only the pool of threads passes from one round to the next, until code is edited. That is as safe as running several
+ * scenarios in one command: built-in plugins have no state, and a user's plugin is evaluated again for each run. A round
+ * must ask for this with `keepPool`, and otherwise the process exits.
+ * So nothing survives an unexpected error.
  */
 
 import type { RunPool } from '../../../../features/run/pool/run-pool.ts';
@@ -69,8 +70,12 @@ export function serveRounds(
     process.on('message', async (request: RoundRequest) => {
       if (request.kind === 'stop') return round?.stop();
 
-      round = new WatchRound(request.state, round?.keptPool);
+      const earlier = round;
+      const hasNewCode = earlier?.state.codeChanges !== request.state.codeChanges;
+      round = new WatchRound(request.state, hasNewCode ? undefined : earlier?.keptPool);
       isRunning = true;
+      // Its threads may keep something of the old code.
+      if (hasNewCode) await earlier?.keptPool?.close();
       const exitCode = await runCommandLine(request.args);
       isRunning = false;
 

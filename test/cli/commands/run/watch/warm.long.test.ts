@@ -210,6 +210,11 @@ timeline: [{ host: m1, run: greet, expect: nothing }]\n`,
     expect(await restartsAfter('first.ts', usesRound, 'rounded-12')).toBe(true);
     expect(await restartsAfter('added.ts', 'export {};', 'rounded-12')).toBe(true);
 
+    const keepsWord = (word: string) =>
+      `export const first = (Intl.NumberFormat.supportedLocalesOf.word ??= "${word}");`;
+    await restartsAfter('first.ts', keepsWord('old-'), 'old-2');
+    await restartsAfter('first.ts', keepsWord('new-'), 'new-2');
+
     write('word.json', '{ "first": "json-" }');
     await restartsAfter('first.ts', 'export { first } from "./word.json";', 'json-2');
     await restartsAfter('word.json', '{ "first": "edited-" }', 'edited-2');
