@@ -55,19 +55,25 @@ export async function explainFailure(draft: FailureDraft, run: EndedRun): Promis
   const errors = errorFields(context, logs);
   const warning = await linkedWarning({ ...waited, ...now, ...errors, causes }, context);
 
+  // The empty fields are filled in later, and keep their place in the JSON.
   const rendered = render({
     ...checkFields(context),
     ...checkEventFields(context),
+    lastChange: undefined,
     failedCommands: unexpectedFailures(context),
     ...waited,
     ...now,
+    awaits: [],
     state: joinTexts(state, '\n'),
+    calls: [],
     ...errors,
     detail: draft.detail ?? (draft.about && context.outcome.details.get(draft.about.lane)),
     ...timelineFields(context, logs),
     ...otherCauseFields,
     warning,
     hint: fixFor(draft, timelineRun, hostRecords),
+    later: undefined,
+    addresses: [],
     causes,
     lastEvents: recentEvents(context, chainEvents[0]),
   });
