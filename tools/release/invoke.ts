@@ -83,7 +83,7 @@ const OWN_CHECKSUM = /(# |\n<!-- |,\n {2}"\$comment": ")Quorate may replace .*: 
 
 /** The path by which `init` refers to the clone that runs. */
 const CLONE =
-  /(?<=npm pack --quiet )\S+|(?<=points editors to |\$schema=)\S+(?=\/schemas\/|\/schemas\. )/g;
+  /(?<=npm pack --quiet )\S+|(?<=points editors to |\$schema=(?!\.\/))\S+(?=\/schemas\/|\/schemas\. )/g;
 /** That of an exploration covers the build. */
 const REPORT_ID = /(?<="id": ?")[\da-f]{32}(?=")/;
 
