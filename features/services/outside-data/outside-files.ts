@@ -29,8 +29,8 @@ const LOG_NAME = /\.(log|out|err)$/;
 const ABSOLUTE_PATH = /(?<=^|[\s=:,'"<>])(?:\/[\w.@+-]+)+/g;
 /** These are large, and no service keeps its data there. */
 const UNSEARCHED = ['.git', 'node_modules'];
-/** Editors and build tools keep writing and reading these while a test runs. `.cache` itself may be any program's. */
-const TOOL_DIRECTORY = /^\.(.+cache|gradle|idea|next|quorate.*|venv|vscode)$/;
+/** Editors and build tools keep writing and reading these while a test runs. */
+const TOOL_DIRECTORY = /^\.(.*cache|gradle|idea|next|quorate.*|venv|vscode)$/;
 const KERNEL_PATH = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;
 
 export interface OutsideFile {
@@ -100,13 +100,13 @@ export function findSharedFiles(
 
 /** A working directory, and those below it in which a service may keep files. */
 export function projectDirectories(root: string, maxFiles: number): ReadonlySet<string> {
-  const directories = new Set(search([root], maxFiles, isToolEntry).directories);
+  const directories = new Set(search([root], maxFiles, isUnwatched).directories);
   // Iterating a Set also visits what is added meanwhile.
   for (const directory of directories) {
     const room = maxFiles - directories.size;
     if (room <= 0) break;
 
-    for (const linked of search(linkTargetsIn(directory), room, isToolEntry).directories)
+    for (const linked of search(linkTargetsIn(directory), room, isUnwatched).directories)
       directories.add(linked);
   }
   return directories;
@@ -115,7 +115,7 @@ export function projectDirectories(root: string, maxFiles: number): ReadonlySet<
 /** The directory of a linked file stands for that file. */
 function linkTargetsIn(directory: string): string[] {
   return entriesOf(directory)
-    .filter((entry) => entry.isSymbolicLink() && !isToolEntry(entry.name))
+    .filter((entry) => entry.isSymbolicLink() && !isUnwatched(entry.name))
     .map(({ name }) => join(directory, name))
     .filter((link) => existsSync(link))
     .map((link) => realpathSync(link))
@@ -126,7 +126,12 @@ export function hasLogName(path: string): boolean {
   return LOG_NAME.test(path);
 }
 
-export function isToolEntry(name: string): boolean {
+/** A service may use `.cache` too. A tool's write there only repeats a run, but would make a restart UNKNOWN. */
+export function isUnwatched(name: string): boolean {
+  return name !== '.cache' && isToolEntry(name);
+}
+
+function isToolEntry(name: string): boolean {
   return TOOL_DIRECTORY.test(name) || UNSEARCHED.includes(name);
 }
 

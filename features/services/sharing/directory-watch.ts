@@ -8,7 +8,7 @@ import { statusOf } from '../../machine/images/root-paths.ts';
 import {
   hasLogName,
   isOwnOutput,
-  isToolEntry,
+  isUnwatched,
   mayHoldData,
   projectDirectories,
 } from '../outside-data/outside-files.ts';
@@ -63,7 +63,7 @@ export class DirectoryWatch {
   private startWatcher(directory: string): FSWatcher {
     const onChange = (_event: string, name: string | null) => {
       const path = join(directory, name ?? '');
-      if (!isToolEntry(basename(path))) this.changedPaths.add(path);
+      if (!isUnwatched(basename(path))) this.changedPaths.add(path);
     };
     return watch(directory, { persistent: false }, onChange).on('error', () =>
       this.changedPaths.add(directory),
