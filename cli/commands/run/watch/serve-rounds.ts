@@ -3,8 +3,7 @@
  *
  * Only the pool of threads passes from one round to the next, until code is edited. That is as safe as running several
  * scenarios in one command: built-in plugins have no state, and a user's plugin is evaluated again for each run. A round
- * must ask for this with `keepPool`, and otherwise the process exits.
- * So nothing survives an unexpected error.
+ * must ask for this with `keepPool`, and otherwise the process exits, so nothing survives an unexpected error.
  */
 
 import type { RunPool } from '../../../../features/run/pool/run-pool.ts';

@@ -22,13 +22,13 @@ const WRITE_BACK_INTERVAL_MS = 1_000;
 /** A process that keeps calling `msync` must not hold up the run. */
 const MAX_COLLECTING_ROUNDS = 200;
 
-export interface DiskSettings extends ServerSettings {
+export interface ThreadSettings extends ServerSettings {
   readonly host: string;
   readonly mountPoint: string;
 }
 
 /** The first message on the port says that the disk is mounted. */
-export async function serveDisk(settings: DiskSettings, port: MessagePort): Promise<void> {
+export async function serveDisk(settings: ThreadSettings, port: MessagePort): Promise<void> {
   await new ServedDisk(settings, port).mount();
   port.postMessage('mounted');
 }
@@ -41,7 +41,7 @@ class ServedDisk implements RequestHandler {
   private writtenBackAtMs = 0;
 
   constructor(
-    private readonly settings: DiskSettings,
+    private readonly settings: ThreadSettings,
     private readonly port: MessagePort,
   ) {
     const { host, mounts } = settings;

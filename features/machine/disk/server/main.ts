@@ -11,7 +11,7 @@ import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import type { DiskRequest, ServerMessage, ServerSettings } from '../protocol.ts';
-import { type DiskSettings, serveDisk } from './disk-thread.ts';
+import { serveDisk, type ThreadSettings } from './disk-thread.ts';
 
 const CHANNEL_CHECK_MS = 200;
 
@@ -20,7 +20,7 @@ function tell(message: ServerMessage): void {
 }
 
 /** Resolves when the disk is mounted. */
-async function startDisk(settings: DiskSettings): Promise<void> {
+async function startDisk(settings: ThreadSettings): Promise<void> {
   const { host, mountPoint } = settings;
   const thread = new Worker(process.argv[1]!, { workerData: settings, trackUnmanagedFds: false });
   await once(thread, 'message');
