@@ -24,6 +24,7 @@ const LAYERS = [
     'features/apache',
     'features/why',
   ],
+  ['features/project'],
   ['features/compare', 'features/trials'],
   ['features/changes'],
   ['features/assess', 'features/explore', 'features/rehearse', 'features/interactive'],

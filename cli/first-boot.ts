@@ -12,7 +12,7 @@ import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import { ProgressBoard } from '../core/workers/progress-board.ts';
 import { CLUSTER_FILE, type ImportedCluster, standInsNamedIn } from '../features/import/index.ts';
-import { loadProject } from '../features/import/load-project.ts';
+import { loadProject } from '../features/project/load-project.ts';
 import { runScenario } from '../features/run/run.ts';
 import { placeOfKey } from '../features/trials/user-keys.ts';
 import { logOf, startFailureOf } from '../features/trials/working-services.ts';

@@ -18,7 +18,7 @@ import {
   isUrl,
   listFolderRisks,
 } from '../features/import/index.ts';
-import { loadProject } from '../features/import/load-project.ts';
+import { loadProject } from '../features/project/load-project.ts';
 import { starterScenarios } from '../features/trials/starter-scenario.ts';
 import { formatReleaseRemarks } from '../report/summary/release-remarks.ts';
 import { sanitizeLine } from '../report/text/clean.ts';

@@ -30,7 +30,6 @@ export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
 export { CLUSTER_FILE } from './imported.ts';
-export { sourceForLoader } from './load-project.ts';
 export {
   type Pod,
   podDataLossSteps,
@@ -44,5 +43,6 @@ export {
   unrackedDaemons,
 } from './racks.ts';
 export { racksOfScript, type ScriptRacks } from './script-racks.ts';
+export { sourceForLoader } from './source-for-loader.ts';
 export { assumedNames, isStandIn, servicesOf, standInsNamedIn, standInsOf } from './stand-ins.ts';
 export { isReleasedText } from './upgrade-sentences.ts';

@@ -8,7 +8,7 @@ import type { LoadSettings } from '../../core/scenario/deciding-settings.ts';
 import { withoutDefaultRestartTimes } from '../../core/scenario/default-timing.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
 import { rejectCommands } from '../../core/scenario/real-members.ts';
-import { type LoadedFiles, loadProject } from '../import/load-project.ts';
+import { type LoadedFiles, loadProject } from '../project/load-project.ts';
 import type { BaseOverrides } from './shell/base.ts';
 import { loadBaseScenario } from './shell/load-base.ts';
 

@@ -25,7 +25,7 @@ import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import type { ScenarioReport } from '../../report/reporter.ts';
 import { prepareWidths } from '../../report/text/width.ts';
-import { loadProject } from '../import/load-project.ts';
+import { loadProject } from '../project/load-project.ts';
 import { RunDeadline } from '../run/pool/deadline.ts';
 import { watchdogSeconds } from '../run/pool/thread-limits.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';

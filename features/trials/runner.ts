@@ -10,7 +10,7 @@ import { ClusterCache } from '../../core/scenario/cluster-loader.ts';
 import { syntheticSpan, toSourceNode } from '../../core/scenario/load/plain.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { mergeClusters } from '../../core/scenario/validate/merge.ts';
-import { type LoadedFiles, loadProject } from '../import/load-project.ts';
+import { type LoadedFiles, loadProject } from '../project/load-project.ts';
 import type { RunOutput, RunPool, RunRequest } from '../run/pool/run-pool.ts';
 import { unfinishedReason } from './facts.ts';
 import { findHarms, type Harm } from './harm.ts';

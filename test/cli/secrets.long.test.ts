@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { outcomeOf } from '../../features/compare/outcome.ts';
 import { saveOutcome } from '../../features/compare/saved.ts';
-import { loadProject } from '../../features/import/load-project.ts';
+import { loadProject } from '../../features/project/load-project.ts';
 import { RENDERERS } from '../../report/document/renderers.ts';
 import { REPORTER_NAMES } from '../../report/reporters/registry.ts';
 import { project, zooCfg } from '../features/assess/project.ts';

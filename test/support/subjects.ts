@@ -10,7 +10,12 @@ const SPLIT_DIRECTORIES = ['core', 'features', 'plugins', 'tools'];
 const OTHER_SOURCES: Readonly<Record<string, readonly string[]>> = {
   apache: ['plugins'],
   'features/apache': ['features/apache', 'features/machine'],
-  'features/import': ['features/import', 'features/compose', 'features/source-files'],
+  'features/import': [
+    'features/import',
+    'features/compose',
+    'features/source-files',
+    'features/project',
+  ],
   'features/live': ['features/live', 'features/serve'],
   'features/serve': ['features/serve', 'features/live'],
   'features/services': [

@@ -24,7 +24,7 @@ const REPORTER = 'report/reporters/pretty.ts';
 /** What the threads of everyday commands load. */
 const USERS = [
   [COMMAND_LINE],
-  ['cli/commands/run/action.ts', 'features/import/load-project.ts', REPORTER],
+  ['cli/commands/run/action.ts', 'features/project/load-project.ts', REPORTER],
   ['cli/commands/validate/action.ts', REPORTER],
   ['features/run/pool/run-worker.ts'],
   ['core/workers/host-thread.ts', 'features/run/host-factory.ts'],

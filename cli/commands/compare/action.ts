@@ -9,8 +9,8 @@ import {
   findFormerScenario,
   formerClusterTexts,
 } from '../../../features/compare/upgrade/legacy-clusters.ts';
-import type { LoadOptions } from '../../../features/import/load-project.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import type { LoadOptions } from '../../../features/project/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';

@@ -71,7 +71,7 @@ export class NameCompleter {
 
   /** Returns a `file.yaml:42` candidate for each step, with the step as its description. */
   async lines(file: string): Promise<CompletionCandidate[]> {
-    const { loadProject } = await import('../../../features/import/load-project.ts');
+    const { loadProject } = await import('../../../features/project/load-project.ts');
     const { scenarios } = await loadProject([file]);
     const steps = scenarios[0]?.timeline ?? [];
     return distinct(
@@ -83,7 +83,7 @@ export class NameCompleter {
   }
 
   private async loaded(): Promise<LoadedFiles> {
-    const { loadProject } = await import('../../../features/import/load-project.ts');
+    const { loadProject } = await import('../../../features/project/load-project.ts');
     this.loading ??= loadProject(this.paths);
     return this.loading;
   }

@@ -6,7 +6,7 @@ import type { HostPlan } from '../../../core/plugin/declarations/define.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
-import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
+import { type LoadedFiles, loadProject } from '../../../features/project/load-project.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { relativeToCwd, writeScaffold } from '../../scaffold.ts';
 import type { SharedFlags } from '../command.ts';

@@ -5,7 +5,7 @@ import { didYouMean, findHostByName } from '../../../core/plugin/values/names.ts
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { explainCluster, explainScenario } from '../../../core/scenario/explain/explain.ts';
 import type { Explanation } from '../../../core/scenario/explain/explanation.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import { formatExplanation, formatHostsOnly } from '../../../report/explanation.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
 import { prepareWidths } from '../../../report/text/width.ts';

@@ -25,7 +25,7 @@ import { RealTrialRunner } from '../../../features/explore/real/runner.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
 import { isUsersPlugin } from '../../../features/explore/storm/role-use.ts';
 import { MAX_STORMS_IN_FLIGHT } from '../../../features/explore/storm/storm-queue.ts';
-import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
+import { type LoadedFiles, loadProject } from '../../../features/project/load-project.ts';
 import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { realJobs } from '../../../features/services/sharing/capacity.ts';

@@ -2,7 +2,7 @@
 
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
 import { formatNote } from '../../../report/text/style.ts';
 import { pluralize } from '../../../report/text/units.ts';

@@ -9,7 +9,7 @@ import { BUILT_IN_PLUGINS } from '../../../core/plugin/loading/registry.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { isClusterName } from '../../../core/scenario/named-clusters.ts';
-import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
+import { type LoadedFiles, loadProject } from '../../../features/project/load-project.ts';
 import { formatTable, packLines } from '../../../report/text/width.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { relativeToCwd } from '../../scaffold.ts';

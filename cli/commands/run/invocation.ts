@@ -80,7 +80,7 @@ export async function openInvocation(commandLineArguments: RunArguments): Promis
     loaded,
     inputs,
     loadAlone: async (file) =>
-      (await import('../../../features/import/load-project.ts')).loadProject([file], options),
+      (await import('../../../features/project/load-project.ts')).loadProject([file], options),
     selection,
     mask,
     reporter,
@@ -94,7 +94,7 @@ export async function loadRuns(
   given: RunArguments,
   options: LoadOptions = {},
 ): Promise<LoadedRuns> {
-  const { loadProject } = await import('../../../features/import/load-project.ts');
+  const { loadProject } = await import('../../../features/project/load-project.ts');
   const load = (runArguments: RunArguments) =>
     loadProject(runArguments.targets.paths, { ...loadOptionsOf(runArguments), ...options });
   const loaded = await load(given);

@@ -5,7 +5,7 @@ import {
   type LoadedFiles,
   type LoadOptions,
   loadProject,
-} from '../../../features/import/load-project.ts';
+} from '../../../features/project/load-project.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { type RedactedSources, redactForPage } from '../../../report/redaction/sources.ts';
 

@@ -16,7 +16,7 @@ import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../core/scenario/schema/index.ts';
 import { findUpwards } from '../../../features/config/find.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import type { SharedFlags } from '../command.ts';

@@ -22,7 +22,7 @@ import { redactForPage } from '../../../report/redaction/sources.ts';
 import { verdictWithReleases } from '../../../report/summary/release-remarks.ts';
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
-import { loadProject } from '../../import/load-project.ts';
+import { loadProject } from '../../project/load-project.ts';
 import { notesOf } from '../../trials/diagnostic.ts';
 import { describeOtherHarm, otherHarmChecks, otherHarmsSection } from '../../trials/report.ts';
 import { EXPLORATION_SCHEMA, type Exploration, type StormFinding, WAIVED } from '../exploration.ts';

@@ -14,7 +14,7 @@ import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import { Sources } from '../../../core/scenario/load/sources.ts';
 import { allSteps } from '../../../core/scenario/model.ts';
 import type { Course, CourseLesson, LocalizedTitle } from '../../../report/web/embedded.ts';
-import { type LoadedFiles, type LoadOptions, loadProject } from '../../import/load-project.ts';
+import { type LoadedFiles, type LoadOptions, loadProject } from '../../project/load-project.ts';
 import type { ParsedCourse } from './read-course.ts';
 import { type ParsedLesson, type ParsedTexts, readCourse } from './read-course.ts';
 

@@ -5,7 +5,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { LoadSettings } from '../../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { type LoadedFiles, loadProject } from '../../import/load-project.ts';
+import { type LoadedFiles, loadProject } from '../../project/load-project.ts';
 import { type BaseOverrides, formatBaseScenario } from './base.ts';
 
 /** The file name of the in-memory base scenario. It is given the user's file's folder, so relative paths work. */

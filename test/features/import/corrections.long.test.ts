@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { readSourceArgument } from '../../../cli/source-argument.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { listCorrectionChanges } from '../../../features/changes/corrections.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import type { UserCluster } from '../../../features/trials/target.ts';
 import { redactSources } from '../../../report/redaction/sources.ts';
 import { zooCfg } from '../assess/project.ts';

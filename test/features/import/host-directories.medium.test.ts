@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { relativePath } from '../../../core/base/util/paths.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import { ImportInput } from '../../../features/source-files/input.ts';
 import { folderWith, haKeys, site } from './support.ts';
 

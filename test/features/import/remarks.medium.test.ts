@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fingerprintsWithSentences } from '../../../features/compare/upgrade/index.ts';
-import { loadProject } from '../../../features/import/load-project.ts';
+import { loadProject } from '../../../features/project/load-project.ts';
 import { starterScenarios } from '../../../features/trials/starter-scenario.ts';
 import { quorate } from '../../support/cli.ts';
 import { folderWith, imported, site, type Texts } from './support.ts';

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { noteOnDisturbance } from '../../../../cli/commands/run/disturbed-run.ts';
 import { SideBySide } from '../../../../cli/commands/run/side-by-side.ts';
 import type { PlannedRun } from '../../../../core/runner/planned-run.ts';
-import { loadProject } from '../../../../features/import/load-project.ts';
+import { loadProject } from '../../../../features/project/load-project.ts';
 import { OrderedScheduler } from '../../../../features/run/pool/ordered-scheduler.ts';
 import { Capacity } from '../../../../features/services/sharing/capacity.ts';
 import { scenario } from '../../../support/results.ts';

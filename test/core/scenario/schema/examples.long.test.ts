@@ -28,7 +28,7 @@ import {
   type Verb,
   verbModifiers,
 } from '../../../../core/scenario/verbs/index.ts';
-import { loadProject } from '../../../../features/import/load-project.ts';
+import { loadProject } from '../../../../features/project/load-project.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 import { kindOf, said, validators, yamlOf } from './validator.ts';
 

@@ -1,7 +1,7 @@
 /** Which real clusters run side by side, and how many of them. */
 
 import { expect, test } from 'vitest';
-import { loadProject } from '../../../../features/import/load-project.ts';
+import { loadProject } from '../../../../features/project/load-project.ts';
 import { fitsBeside, realJobs } from '../../../../features/services/sharing/capacity.ts';
 import {
   mayHaveOutsideState,

@@ -20,7 +20,7 @@ import { SignalRecording } from '../../../../core/timeline/assertions/signal-rec
 import type { TimelineRun } from '../../../../core/timeline/timeline-run.ts';
 import { interceptRejections } from '../../../../core/workers/fence.ts';
 import { setHostsOfThread } from '../../../../core/workers/process-globals.ts';
-import { loadProject } from '../../../../features/import/load-project.ts';
+import { loadProject } from '../../../../features/project/load-project.ts';
 import { RUN_EXPLAINER } from '../../../../report/run-explainer.ts';
 import type { YamlMap } from '../../draw/model.ts';
 import { CHECKS, COMMANDS } from './draw.ts';

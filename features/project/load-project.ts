@@ -2,7 +2,6 @@
 
 import { resolve } from 'node:path';
 import { displayPath } from '../../core/base/util/paths.ts';
-import type { Span } from '../../core/plugin/values/source.ts';
 import { cachedFiles } from '../../core/scenario/load/cached-files.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import {
@@ -10,9 +9,8 @@ import {
   type LoadOptions,
   loadScenarios,
 } from '../../core/scenario/load-scenarios.ts';
-import type { ImportedSource, SourceRequest } from '../../core/scenario/source.ts';
-import type { ImportedCluster } from './imported.ts';
-import { listUnsettled } from './unsettled.ts';
+import type { SourceRequest } from '../../core/scenario/source.ts';
+import { sourceForLoader } from '../import/source-for-loader.ts';
 
 export type { LoadedFiles, LoadOptions };
 
@@ -27,7 +25,7 @@ export function loadProject(
 
   const importSource = async ({ path, into, corrections }: SourceRequest) => {
     // Most clusters have no source, and so start without this code.
-    const { importCluster } = await import('./import-cluster.ts');
+    const { importCluster } = await import('../import/import-cluster.ts');
     const imported = await importCluster(displayPath(process.cwd(), path), {
       into,
       corrections,
@@ -36,24 +34,4 @@ export function loadProject(
     return 'problems' in imported ? imported : sourceForLoader(imported, cwd);
   };
   return loadScenarios(paths, { importSource, files, ...options });
-}
-
-/** Translates between the import's names of files, and those of a loader in `cwd`. */
-export function sourceForLoader(imported: ImportedCluster, cwd: string): ImportedSource {
-  const { into, files, usedPaths, assumed } = imported;
-  const inImport = (at: Span) => ({ ...at, file: displayPath(into, resolve(cwd, at.file)) });
-
-  return {
-    files: new Map([...files].map(([name, text]) => [displayPath(cwd, resolve(into, name)), text])),
-    usedPaths,
-    assumed,
-    unsettled: listUnsettled(imported),
-    placeInSource(at) {
-      if (!files.has(inImport(at).file)) return at;
-      const sourceSpan = imported.placeInSource(inImport(at));
-      return sourceSpan && { ...sourceSpan, file: displayPath(cwd, resolve(sourceSpan.file)) };
-    },
-    isAtStandIn: (at) => imported.isAtStandIn(inImport(at)),
-    isComposed: (at) => imported.isComposed(inImport(at)),
-  };
 }
