@@ -1,6 +1,10 @@
 /** Takes a named image from Docker or Podman. It asks only for what the engine already has. */
 
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createWriteStream, openSync } from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { BadImage } from './bad-image.ts';
 
@@ -26,13 +30,26 @@ export async function findInEngine(name: string): Promise<EngineImage | undefine
   return undefined;
 }
 
-/** Saves by id, since a name without a tag would save all tags of the repository. @throws BadImage */
+/**
+ * Saves by id, since a name without a tag would save all tags of the repository. The engine gets neither the file's name
+ * nor its descriptor, since Ubuntu's Docker snap may not write below a hidden directory such as ~/.cache.
+ * @throws BadImage
+ */
 export async function saveFromEngine(
   { engine, id }: EngineImage,
   file: string,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  await run(engine, ['save', '--output', file, id], { signal }).catch(({ stderr, message }) => {
-    throw new BadImage(`\`${engine} save\` failed: ${String(stderr || message).trim()}`);
-  });
+  // Opened at once, so that it cannot appear while an aborted caller removes its directory.
+  const output = createWriteStream(file, { fd: openSync(file, 'w') });
+  const child = spawn(engine, ['save', id], { signal, stdio: ['ignore', 'pipe', 'pipe'] });
+  const [[status, fatalSignal], stderr] = await Promise.all([
+    once(child, 'close'),
+    text(child.stderr),
+    pipeline(child.stdout, output, { signal }),
+  ]);
+  if (status === 0) return;
+
+  const why = stderr.trim() || (fatalSignal ?? `exit status ${status}`);
+  throw new BadImage(`\`${engine} save\` failed: ${why}`);
 }

@@ -287,11 +287,21 @@ test('exports a name from the engine that has it, once, and otherwise says how t
   await save('saved.tar', dockerFiles([await tarOf(ONE_FILE)]));
   standIn(
     'podman',
-    `echo "$1" >>${root}/calls; if [ "$1" = save ]; then cp ${root}/saved.tar "$3"; else echo abc; fi`,
+    `echo "$1" >>${root}/calls; if [ "$1" = save ]; then cat ${root}/saved.tar; else echo abc; fi`,
   );
   await load('kv:1', true);
   expect(filesIn((await load('kv:1', true)).root)).toEqual(['a']);
   expect(read('calls')).toBe('image\nsave\nimage\n');
+});
+
+test.each([
+  ['echo partial; echo no such image >&2; exit 1', 'no such image'],
+  ['exit 3', 'exit status 3'],
+  ['kill -KILL $$', 'SIGKILL'],
+])('says why an export fails with `%s`', async (script, why) => {
+  const { load, standIn } = setUp();
+  standIn('docker', `if [ "$1" = save ]; then ${script}; fi; echo abc`);
+  await expect(load('kv:1', true)).rejects.toThrow(`\`docker save\` failed: ${why}`);
 });
 
 test('chooses the declared user, then that of the image, then the owner of the data', async () => {
