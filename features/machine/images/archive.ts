@@ -6,6 +6,12 @@ import { pipeline } from 'node:stream/promises';
 import { BadImage, SizeBudget } from './bad-image.ts';
 import { readTar } from './tar-file.ts';
 
+/** The limit of Linux. */
+const MAX_LINKS = 40;
+
+/** A file of a tar file, or a link to another one. */
+type Member = { readonly copy: string } | { readonly target: string };
+
 /** Returns where a file of the archive is on this machine, if the archive has it. */
 export type Archive = (name: string) => string | undefined;
 
@@ -20,10 +26,12 @@ export async function openArchive(
   signal: AbortSignal | undefined,
 ): Promise<Archive> {
   if (statSync(path).isDirectory())
-    return (name) => [join(path, normalized(name))].find((file) => existsSync(file));
+    return (name) =>
+      [join(path, normalized(name))].find((file) => existsSync(file) && statSync(file).isFile());
 
-  const copies = new Map<string, string>();
-  const links = new Map<string, string>();
+  // If a name is repeated, the last entry counts, as when the archive is extracted.
+  const members = new Map<string, Member>();
+  let copyCount = 0;
   const budget = new SizeBudget();
   await readTar(
     path,
@@ -34,17 +42,30 @@ export async function openArchive(
       const entry = normalized(name);
 
       // `docker save` stores a repeated layer as a link.
-      if (type === 'symlink') links.set(entry, normalized(posix.join(entry, '..', linkname)));
-      if (type === 'link') links.set(entry, normalized(linkname));
+      if (type === 'symlink')
+        members.set(entry, { target: normalized(posix.join(entry, '..', linkname)) });
+      if (type === 'link') {
+        const target = normalized(linkname);
+        members.set(entry, members.get(target) ?? { target });
+      }
       if (type !== 'file') return;
 
-      const copy = join(scratch, String(copies.size));
-      copies.set(entry, copy);
+      const copy = join(scratch, String(copyCount++));
+      members.set(entry, { copy });
       await pipeline(body, createWriteStream(copy));
     },
   );
 
-  return (name) => copies.get(links.get(normalized(name)) ?? normalized(name));
+  return (name) => findCopy(members, normalized(name));
+}
+
+function findCopy(members: ReadonlyMap<string, Member>, name: string): string | undefined {
+  let member = members.get(name);
+  for (let links = 0; member && links <= MAX_LINKS; links++) {
+    if ('copy' in member) return member.copy;
+    member = members.get(member.target);
+  }
+  return undefined;
 }
 
 /** Returns a name without `./` and `/` around it. @throws BadImage if it leaves the root */
