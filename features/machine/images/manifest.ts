@@ -15,6 +15,11 @@ const THIS_PLATFORM = `linux/${ARCHITECTURES[process.arch] ?? process.arch}`;
 const ATTESTATION_PLATFORM = 'unknown/unknown';
 /** A blob is named after its digest, as are the configuration and the layers in some archives of the older format. */
 const DIGEST_IN_NAME = /^(?:blobs\/sha256\/|sha256:)?([0-9a-f]{64})(?:\.json)?$/;
+const SHA_256_DIGEST = /^sha256:[0-9a-f]{64}$/;
+/** The annotations in which containerd and the OCI layout keep a tag. */
+const TAG_ANNOTATIONS = ['io.containerd.image.name', 'org.opencontainers.image.ref.name'];
+/** An index also lists signatures and other artifacts, whose configurations have other media types. */
+const IMAGE_CONFIG_TYPE = /^application\/vnd\.(oci\.image\.config|docker\.container\.image)\./;
 
 /** The settings for a container, under the names of the OCI image specification. */
 export interface ImageConfig {
@@ -37,11 +42,14 @@ export interface Manifest {
 interface Platform {
   readonly os?: string;
   readonly architecture?: string;
+  readonly variant?: string;
 }
 
 interface Descriptor {
   readonly digest: string;
+  readonly mediaType?: string;
   readonly platform?: Platform;
+  readonly annotations?: Readonly<Record<string, string>>;
 }
 
 /** An index has `manifests`, and a manifest has the other two. */
@@ -57,6 +65,18 @@ interface Listing {
   readonly Layers: readonly string[];
 }
 
+interface IndexedListing extends Listing {
+  /** The same for the platforms of one image: the index that lists them, and their tag in it. */
+  readonly group?: string;
+  readonly variant?: string | undefined;
+}
+
+interface Candidate extends Manifest {
+  readonly platform: string;
+  readonly variant: string;
+  readonly group: string;
+}
+
 interface ConfigDocument extends Platform {
   readonly config?: ImageConfig | null;
   readonly rootfs: { readonly diff_ids: readonly string[] };
@@ -65,58 +85,123 @@ interface ConfigDocument extends Platform {
 /** @throws BadImage, QuorateError services/image-platform */
 export async function readManifest(archive: Archive, image: string): Promise<Manifest> {
   try {
-    const listings = uniqueBy(await listImages(archive), ({ Config }) => Config);
-    const images = await Promise.all(listings.map((listing) => readListed(archive, listing)));
+    const images = await readImages(archive);
     if (images.length === 0) throw new BadImage('it has no image');
 
-    const [found, another] = images.filter(({ platform }) => platform === THIS_PLATFORM);
-    if (another) throw new BadImage('it has several images');
+    const matches = images.filter(isForThisPlatform);
+    if (!areVariantsOfOneImage(matches)) throw new BadImage('it has several images');
+    // The OCI specification says to take the first match.
+    const [found] = matches;
     if (found) return found;
 
     const platforms = unique(images.map(({ platform }) => platform)).join(', ');
     const facts = { image, found: platforms, wanted: THIS_PLATFORM };
     throw new QuorateError('services/image-platform', facts);
   } catch (error) {
-    // A missing field, or one of the wrong type.
-    if (error instanceof TypeError) throw new BadImage('its manifest is malformed');
+    // A missing field, one of the wrong type, or lists that are nested too deeply to be printed.
+    if (error instanceof TypeError || error instanceof RangeError)
+      throw new BadImage('its manifest is malformed');
     throw error;
   }
 }
 
-/** Newer releases of Docker write both formats. Only manifest.json is sure to list just what the archive contains. */
-async function listImages(archive: Archive): Promise<readonly Listing[]> {
-  if (archive('index.json') && !archive('manifest.json')) return listInIndex(archive, 'index.json');
-  if (archive('manifest.json')) return readDocument<Listing[]>(archive, 'manifest.json');
-  throw new BadImage('it has neither manifest.json nor index.json');
+function isForThisPlatform({ platform }: Candidate): boolean {
+  return platform === THIS_PLATFORM;
 }
 
-async function listInIndex(archive: Archive, name: string): Promise<Listing[]> {
-  const { manifests, config, layers } = await readDocument<OciDocument>(archive, name);
-  if (!manifests) return [{ Config: blobName(config), Layers: layers.map(blobName) }];
+function areVariantsOfOneImage(images: readonly Candidate[]): boolean {
+  const variants = new Set(images.map(({ variant }) => variant));
+  return variants.size === images.length && images.every(({ group }) => group === images[0]!.group);
+}
 
-  // An index may list platforms that were not copied.
-  const present = manifests.filter(
-    (item) => archive(blobName(item)) && platformOf(item.platform) !== ATTESTATION_PLATFORM,
-  );
-  const nested = await Promise.all(present.map((item) => listInIndex(archive, blobName(item))));
-  return nested.flat();
+/**
+ * Newer releases of Docker write both formats. Only manifest.json is sure to list just what the archive contains, but it
+ * has a single platform of each image, by preference that of the machine which saved it.
+ */
+async function readImages(archive: Archive): Promise<Candidate[]> {
+  const [hasListings, hasIndex] = [archive('manifest.json'), archive('index.json')];
+  if (!hasListings && !hasIndex) throw new BadImage('it has neither manifest.json nor index.json');
+
+  const listings = hasListings ? await readDocument<Listing[]>(archive, 'manifest.json') : [];
+  const listed = await readAllListed(archive, listings);
+  if (!hasIndex || listed.some(isForThisPlatform)) return listed;
+
+  // A platform may have its manifest, but not its files. If no image is complete, reading one names what it lacks.
+  const indexed = await listInIndex(archive);
+  const complete = indexed.filter(({ Config, Layers }) => [Config, ...Layers].every(archive));
+  const isAnyComplete = listed.length + complete.length > 0;
+  return [...listed, ...(await readAllListed(archive, isAnyComplete ? complete : indexed))];
+}
+
+async function listInIndex(archive: Archive): Promise<IndexedListing[]> {
+  const listings: IndexedListing[] = [];
+  const seen = new Set<string>();
+
+  const visit = async (name: string, origin: Omit<IndexedListing, keyof Listing>) => {
+    // An index may list platforms that were not copied.
+    if (seen.has(name) || !archive(name)) return;
+    seen.add(name);
+
+    const { manifests, config, layers } = await readDocument<OciDocument>(archive, name);
+    if (!manifests && (!config.mediaType || IMAGE_CONFIG_TYPE.test(config.mediaType)))
+      listings.push({ Config: blobName(config), Layers: layers.map(blobName), ...origin });
+
+    for (const item of manifests ?? []) {
+      const group = [name, ...TAG_ANNOTATIONS.map((key) => item.annotations?.[key])].join();
+      if (platformOf(item.platform) !== ATTESTATION_PLATFORM)
+        await visit(blobName(item), { group, variant: item.platform?.variant });
+    }
+  };
+
+  await visit('index.json', {});
+  return listings;
+}
+
+/** One at a time, since a long list would use up the file descriptors. */
+async function readAllListed(
+  archive: Archive,
+  listings: readonly IndexedListing[],
+): Promise<Candidate[]> {
+  const images: Candidate[] = [];
+  for (const listing of uniqueBy(listings, ({ Config }) => archive(Config)))
+    images.push(await readListed(archive, listing));
+  return images;
 }
 
 async function readListed(
   archive: Archive,
-  { Config, Layers }: Listing,
-): Promise<Manifest & { readonly platform: string }> {
+  { Config, Layers, group = Config, variant }: IndexedListing,
+): Promise<Candidate> {
   const document = await readDocument<ConfigDocument>(archive, Config);
   const diffIds = document.rootfs.diff_ids;
+  if (!isTextList(Layers) || !isTextList(diffIds)) throw new BadImage('its manifest is malformed');
   if (diffIds.length !== Layers.length)
     throw new BadImage(`it lists ${Layers.length} layers, but ${diffIds.length} digests`);
 
+  const config = document.config ?? {};
+  if (!isWellFormed(config)) throw new BadImage('its configuration is malformed');
+
   return {
     id: await digestOfFile(archive(Config)!),
-    config: document.config ?? {},
+    config,
     layers: Layers.map((name, at) => ({ name, diffId: diffIds[at]! })),
     platform: platformOf(document),
+    variant: variant ?? document.variant ?? '',
+    group,
   };
+}
+
+function isWellFormed(config: ImageConfig): boolean {
+  const { Entrypoint, Cmd, Env, User, WorkingDir, StopSignal, Volumes } = config;
+  return (
+    [config, Volumes ?? {}].every(isRecord) &&
+    [Entrypoint, Cmd, Env].every((list) => isTextList(list ?? [])) &&
+    isTextList([User, WorkingDir, StopSignal].map((text) => text ?? ''))
+  );
+}
+
+function isTextList(value: unknown): boolean {
+  return Array.isArray(value) && value.every((item) => typeof item === 'string');
 }
 
 function platformOf({ os, architecture }: Platform = {}): string {
@@ -124,7 +209,7 @@ function platformOf({ os, architecture }: Platform = {}): string {
 }
 
 function blobName({ digest }: Descriptor): string {
-  if (!digest.startsWith('sha256:')) throw new BadImage(`\`${digest}\` is no SHA-256 digest`);
+  if (!SHA_256_DIGEST.test(digest)) throw new BadImage(`\`${digest}\` is no SHA-256 digest`);
   return `blobs/${digest.replace(':', '/')}`;
 }
 
