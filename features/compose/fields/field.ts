@@ -4,10 +4,7 @@ import { resolve } from 'node:path';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import type { DocumentNode } from '../../source-files/document.ts';
 import type { ImportInput } from '../../source-files/input.ts';
-import { interpolate, type VariableLookup } from '../variables.ts';
-
-/** Matches a `${` that starts neither `${NAME}` nor a form with an operator, such as `${NAME:-x}`. */
-const INVALID_VARIABLE = /\$\{(?![A-Za-z_]\w*(:?[-?+].*)?\}).*/s;
+import { interpolate, type OnUnsetVariable, TOO_LARGE, type VariableLookup } from '../variables.ts';
 
 /** Where a field reports the variables that it cannot expand. */
 export interface VariableLog {
@@ -91,11 +88,13 @@ export class ComposeField {
     if (this.log.isMuted) return interpolate(value.text, scope.lookup, () => {});
 
     const { input, unset } = this.log;
-    const invalid = INVALID_VARIABLE.exec(value.text.replaceAll('$$', ''));
-    if (invalid) input.report('import/bad-variable', {}, value.at());
-    return interpolate(value.text, scope.lookup, (name, isRequired) => {
+    const onUnset: OnUnsetVariable = (name, isRequired) => {
       if (isRequired) input.report('import/unset-variable', { name }, value.at());
       else unset.add(name);
+    };
+    return interpolate(value.text, scope.lookup, onUnset, (problem) => {
+      if (problem === 'invalid') input.report('import/bad-variable', {}, value.at());
+      else input.report('import/syntax', { why: TOO_LARGE }, value.at());
     });
   }
 
