@@ -256,7 +256,11 @@ describe('invalid requests', () => {
     [{ start: 'nonesuch' }, WrongScenario, undefined],
     [{ seed: -1 }, RangeError, undefined],
     [{ port: 2181 }, RangeError, undefined],
-    [{ record: join(folder, 'no', 'such') }, QuorateError, 'command-line/unwritable'],
+    [
+      { record: join(import.meta.filename, 'below-a-file') },
+      QuorateError,
+      'command-line/unwritable',
+    ],
   ])('%j', async (options, type, code) => {
     const error = await thrown(serve(CLUSTER, options as never));
     expect(error).toBeInstanceOf(type);
