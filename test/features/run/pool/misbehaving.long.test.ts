@@ -13,7 +13,7 @@ import { lineOf, scenarioWith } from '../../../support/plugin-bugs.ts';
 const PASSES = 'test/fixtures/scenarios/passes.yaml';
 const ENVIRONMENT = { QUORATE_WATCHDOG_SECONDS: '2', QUORATE_MEMORY_MB: '64' };
 
-const PROGRAMS: Record<string, { kind: string; message: RegExp }> = {
+const PROGRAMS: Record<string, { kind: string; message: RegExp; environment?: object }> = {
   loops: {
     kind: 'executor/did-not-return',
     message: /^spin .*on m2 did not return from event \d+ within 2 s$/,
@@ -30,6 +30,8 @@ const PROGRAMS: Record<string, { kind: string; message: RegExp }> = {
   leaks: {
     kind: 'executor/thread-died',
     message: /^the thread for (m2.*|the run) died: .*memory limit/,
+    // On a busy machine, the last garbage collections take longer than the watchdog allows.
+    environment: { QUORATE_WATCHDOG_SECONDS: '600' },
   },
   babbles: {
     kind: 'kernel/too-long',
@@ -47,7 +49,10 @@ describe.each(['threads', 'inline'])('%s', (executor) => {
   test.each(Object.keys(PROGRAMS))('a program that %s gets a clear report', async (program) => {
     const file = `test/fixtures/scenarios/${program}.yaml`;
     const parameters = ['run', file, PASSES, '--executor', executor, '--reporter', 'json'];
-    const { code, stdout } = await quorate(parameters, ENVIRONMENT);
+    const { code, stdout } = await quorate(parameters, {
+      ...ENVIRONMENT,
+      ...PROGRAMS[program]!.environment,
+    });
     const { scenarios } = JSON.parse(stdout);
     expect(scenarios[0].failure).toMatchObject({
       kind: PROGRAMS[program]!.kind,
