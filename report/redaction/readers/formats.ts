@@ -24,6 +24,8 @@ const LOGIN_MODULE = /(?:Module|\.[A-Z]\w*)\s+(?:required|requisite|sufficient|o
 const JAAS_LINE = /^(?:[ \t]+user_\S+="[^\n]*";?|user_\S+="[^\n]*";)[ \t\r]*$/dgm;
 /** Detects YAML or JSON: the first line after any comments starts with a key or a bracket. */
 const YAML_START = /^(?:\s*(?:#.*|---)\n)*\s*(?:[{[]|(?:- +)*["']?[\w./-]+["']?:(?:\s|$))/;
+const OPEN_VARIABLE = /\$\{\w+:$/;
+const MAX_VARIABLE_LENGTH = 200;
 const SCRIPT_NAME = /(\.sh|^java\.env|\.bashrc|profile)$/;
 const SHELL_SHEBANG = /^#!.*\b(ba|da)?sh\b/;
 const SPACE_OR_OPENING_SYNTAX = /\s|^[<{["']/;
@@ -41,7 +43,7 @@ export const READERS: FormatReaders = readersFor(new ProgramCommands());
 export function readersFor(programs: ProgramCommands, depth = 0): FormatReaders {
   const nested = (text: MappedText, reader: (read: FormatReaders) => SecretCandidate[]) =>
     depth < MAX_DEPTH && programs.mayContainSecret(text.text)
-      ? reader(readersFor(programs, depth + 1))
+      ? reader(readersFor(programs, depth + 1)).flatMap(withoutOperator)
       : [];
   return {
     programs,
@@ -49,6 +51,18 @@ export function readersFor(programs: ProgramCommands, depth = 0): FormatReaders 
     shell: (script) => nested(script, (read) => inShell(script, read)),
     text: (text) => nested(text, (read) => inText(text, read)),
   };
+}
+
+/** `${PASSWORD:-x}` looks like a name and its value. Only the default can be a secret, and the message of `:?` is none. */
+function withoutOperator(candidate: SecretCandidate): SecretCandidate | [] {
+  const { value } = candidate;
+  const [, operator, rest] = /^([-?])([^}]*)/.exec(value.text) ?? [];
+  if (!operator) return candidate;
+
+  const { start } = value.ranges()[0]!;
+  const before = value.root.text.slice(Math.max(0, start - MAX_VARIABLE_LENGTH), start);
+  if (!OPEN_VARIABLE.test(before)) return candidate;
+  return operator === '-' && rest ? { ...candidate, value: value.slice(1, 1 + rest.length) } : [];
 }
 
 export function isScript(name: string, text: string): boolean {

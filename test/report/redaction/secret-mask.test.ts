@@ -166,3 +166,11 @@ test('a sentence that is also the key of a record is masked alike in both places
     row('Db on m1 aborts: … is wrong'),
   );
 });
+
+test('a masked Compose file keeps the syntax of its variables', () => {
+  const text = 'env:\n  DB_PASSWORD: ${DB_PASSWORD:-DefaultPw81kk}\n  AUTH: ${API_KEY:?set it}\n';
+  const mask = new SecretMask(new Map([['compose.yaml', text]]));
+  expect(mask.reader(() => text)('compose.yaml')).toMatch(
+    /\$\{DB_PASSWORD:-…+\}\n.*\$\{API_KEY:\?set it\}/,
+  );
+});
