@@ -112,11 +112,11 @@ async function initFromCompose(into: string, path: string, flags: InitFlags): Pr
     return initCommand(into, { ...others, conf: path });
   }
 
-  const project = await compose.composeProject(path, into, commonReplacements(into));
+  const project = compose.composeScaffold(path, into, commonReplacements(into));
   if ('problems' in project) return page.rejectFiles(project, { hidesValues: true });
 
   const nextSteps = writeProject({ into, isPlugin: false, ...project }, page);
-  page.print(compose.describeConversion(project.converted, page.style));
+  page.print(compose.describeServices(project.read, page.style));
   page.print(nextSteps);
   return 0;
 }
@@ -168,9 +168,9 @@ function skipExistingFiles({ into, files, isPlugin }: Scaffold): void {
 }
 
 function describeWrittenFiles({ into, files }: Scaffold, style: Style): string[] {
-  const directory = relativeToCwd(into);
-  const prefix = directory === '.' ? '' : `${directory}/`;
-  return [...files.keys()].map((path) => `${style.green(' wrote ')} ${prefix}${path}`);
+  return [...files.keys()].map(
+    (path) => `${style.green(' wrote ')} ${relativeToCwd(resolve(into, path))}`,
+  );
 }
 
 function describeNextSteps(

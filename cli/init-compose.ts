@@ -1,24 +1,26 @@
-/** `init --compose`: builds the files of a project from a converted Compose file, and says what became of it. */
+/** `init --compose`: builds a project around a Compose file, and says what its services have become. */
 
-import { relative, resolve } from 'node:path';
-import { Document, isMap, isSeq, parse, visit } from 'yaml';
-import { roleIndex } from '../core/plugin/loading/registry.ts';
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { Document, isMap, isSeq, visit } from 'yaml';
+import { unique } from '../core/base/util/lists.ts';
+import { createScalarNode } from '../core/plugin/values/problem.ts';
 import { sh } from '../core/plugin/values/shell-words.ts';
+import { syntheticSpan } from '../core/scenario/load/plain.ts';
+import { findOverride } from '../features/compose/project-files.ts';
 import { CLUSTER_FILE, type ImportProblems } from '../features/import/index.ts';
-import { PluginCatalog } from '../features/import/systems.ts';
 import {
-  type ConvertedProject,
-  convertCompose,
-} from '../features/services/from-compose/convert.ts';
-import { describeRemarks } from '../features/services/from-compose/remarks.ts';
-import { faultSteps, recoverySteps } from '../features/services/from-compose/scenarios.ts';
+  type ReadProject,
+  readComposeCluster,
+} from '../features/services/from-compose/read-cluster.ts';
+import { describeRemarks, type Remark } from '../features/services/from-compose/remarks.ts';
+import { recoverySteps } from '../features/services/from-compose/scenarios.ts';
 import { hostNames } from '../features/services/from-compose/service.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import type { Style } from '../report/text/style.ts';
 import {
   type Prerequisites,
   prerequisitesOf,
-  starterCluster,
   WORKFLOW_FILE,
   withInstallScript,
 } from './init-real-service.ts';
@@ -29,32 +31,35 @@ export { runsHadoop } from '../features/import/sources/compose/runs-hadoop.ts';
 const MAX_FLOW_LENGTH = 90;
 const WRITES_SCENARIO = 'writes.yaml';
 
-interface ComposeProject {
+interface ComposeScaffold {
   readonly files: Map<string, string>;
   readonly prerequisites: Prerequisites;
-  readonly converted: ConvertedProject;
+  readonly read: ReadProject;
 }
 
 /** The template is an overlay on that of a real service. */
-export async function composeProject(
+export function composeScaffold(
   path: string,
   into: string,
   common: readonly Replacement[],
-): Promise<ComposeProject | ImportProblems> {
-  const starter = (name: string) => parse(starterCluster({ name })).programs;
-  const { registry } = await PluginCatalog.load();
-  const roleNames = [...roleIndex(registry.roles).keys()];
-  const converted = convertCompose(path, resolve(into), { starter, roleNames });
-  if ('problems' in converted) return converted;
+): ComposeScaffold | ImportProblems {
+  const directory = resolve(into);
+  const compose = pathFrom(directory, resolve(path));
+  const at = syntheticSpan(join(directory, CLUSTER_FILE));
+  const request = {
+    paths: [createScalarNode(compose, at)],
+    additions: { kind: 'map', entries: [], at } as const,
+  };
+  const read = readComposeCluster(request, process.cwd());
+  if ('problems' in read) return read;
 
-  const { cluster, members, loaded, clientHost } = converted;
-  const memberHosts = hostNames(members.flatMap(({ services }) => services));
+  const { groups, loaded, clientHost } = read;
+  const firstMember = groups.flatMap(({ services }) => services).find(({ isJob }) => !isJob)!;
   const replacements: Replacement[] = [
     ...common,
     [/\bown-title\b/g, 'the images'],
     [/\bown-client\b/g, clientHost],
-    [/\bown-member\b/g, members[0]!.name],
-    [/\bown-members\b/g, `[${memberHosts.join(', ')}]`],
+    [/\bown-service\b/g, firstMember.name],
   ];
   const files = new Map(
     ['project', 'real-service/project', 'compose/project'].flatMap((name) => [
@@ -65,25 +70,58 @@ export async function composeProject(
   const append = (file: string, ...texts: string[]) =>
     files.set(file, files.get(file) + texts.join(''));
 
-  append(CLUSTER_FILE, '\n', formatData(cluster));
-  append('healthy.yaml', formatData({ steps: recoverySteps(converted) }));
-  append('first.yaml', formatData({ timeline: faultSteps(converted) }));
+  append(CLUSTER_FILE, formatData({ compose }), parts.get('additions.txt')!);
+  append('healthy.yaml', formatData({ steps: recoverySteps(read) }));
   append('first.yaml', parts.get(loaded ? 'with-workload.txt' : 'without-workload.txt')!);
   if (loaded) files.set(WRITES_SCENARIO, parts.get(WRITES_SCENARIO)!);
-  files.set(
-    WORKFLOW_FILE,
-    withInstallScript(files.get(WORKFLOW_FILE)!, imageScript(converted, into)),
-  );
+  placeWorkflow(files, read, directory);
 
-  const images = converted.images.join(', ');
+  const images = unique(groups.map(({ services }) => services[0]!.image)).join(', ');
   const notes = [`Quorate pulls and builds nothing. The test needs these images: ${images}.`];
-  return { files, converted, prerequisites: prerequisitesOf({ packages: [], notes }) };
+  return { files, read, prerequisites: prerequisitesOf({ packages: ['uidmap'], notes }) };
 }
 
-function imageScript({ files }: ConvertedProject, into: string): string {
-  const flags = files.flatMap((file) => ['-f', relative(resolve(into), file)]);
-  const compose = sh`docker compose ${flags}`;
-  return `${compose} pull --ignore-buildable\n${compose} build\n`;
+function pathFrom(directory: string, path: string): string {
+  const relativePath = relative(directory, path);
+  return /^(\.\.(\/|$)|$)/.test(relativePath) ? relativePath || '.' : `./${relativePath}`;
+}
+
+/** GitHub reads workflows only at the root of a repository. */
+function placeWorkflow(
+  files: Map<string, string>,
+  { namedFiles }: ReadProject,
+  directory: string,
+): void {
+  const compose = sh`docker compose ${namedFiles.flatMap((file) => ['-f', relative(directory, file)])}`;
+  // A service may use the image that another builds, and which no registry has.
+  const script = `sudo apt-get install -y uidmap\n${compose} build\n${compose} pull --ignore-buildable --policy missing\n`;
+  const workflow = withInstallScript(files.get(WORKFLOW_FILE)!, script);
+
+  const root = findRepositoryRoot(directory, dirname(namedFiles[0]!));
+  if (root === directory) return void files.set(WORKFLOW_FILE, workflow);
+
+  const inRoot = relative(root, directory);
+  const defaults = `    defaults: { run: { working-directory: ${JSON.stringify(inRoot)} } }\n`;
+  const moved = workflow
+    .replace(/^(?= {4}steps:$)/m, () => defaults)
+    .replace(/(?<=path: )findings\.tar\.gz/, (name) => JSON.stringify(join(inRoot, name)));
+
+  const isTaken = existsSync(join(root, WORKFLOW_FILE));
+  const name = isTaken
+    ? WORKFLOW_FILE.replace(/(?=\.yml$)/, `-${basename(directory)}`)
+    : WORKFLOW_FILE;
+  files.delete(WORKFLOW_FILE);
+  files.set(relative(directory, join(root, name)), moved);
+}
+
+/** Without a repository, the Compose file's directory will become its root, if the project lies inside. */
+function findRepositoryRoot(directory: string, composeDirectory: string): string {
+  const ancestors = [directory];
+  while (dirname(ancestors.at(-1)!) !== ancestors.at(-1))
+    ancestors.push(dirname(ancestors.at(-1)!));
+
+  const root = ancestors.find((ancestor) => existsSync(join(ancestor, '.git')));
+  return root ?? (ancestors.includes(composeDirectory) ? composeDirectory : directory);
 }
 
 /** Writes small maps and lists on one line, as the examples do. */
@@ -105,21 +143,38 @@ export function describeSimulation(path: string): string[] {
   ];
 }
 
-export function describeConversion(converted: ConvertedProject, style: Style): string[] {
-  const { files, members, loaded, remarks } = converted;
-  const memberLines = members.map((group) => {
-    const { name, services, known, keys } = group;
-    const check = known?.leaderState ? 'leader check' : 'poll' in keys ? 'poll' : 'no healthcheck';
-    const features = [services[0]!.image, check, ...(group === loaded ? ['workload'] : [])];
+export function describeServices(
+  { namedFiles, groups, loaded, remarks, plan }: ReadProject,
+  style: Style,
+): string[] {
+  const memberLines = groups.map((group) => {
+    const { name, services, known } = group;
+    const { image, isJob, settings } = services[0]!;
+    const evidence = settings.healthcheck?.test
+      ? 'healthcheck'
+      : settings.ports
+        ? 'ports'
+        : "the image's healthcheck or ports";
+    const features = [
+      image,
+      isJob ? 'job' : known?.leaderState ? 'leader check' : evidence,
+      ...(group === loaded ? ['workload'] : []),
+    ];
     return `        ${name} on ${hostNames(services).join(', ')}  (${features.join(', ')})`;
   });
 
+  const doubts = plan.doubtfulKeys.flatMap(({ id, at, needs }): Remark[] =>
+    needs ? [] : [{ code: 'doubtful', subject: id, at }],
+  );
+  const override = namedFiles.length === 1 ? findOverride(dirname(namedFiles[0]!)) : undefined;
+  const unread = override ? [{ code: 'override', subject: relativeToCwd(override) } as const] : [];
+  const notes = describeRemarks([...unread, ...doubts, ...remarks]);
   return [
     '',
-    `  read  ${files.map(relativeToCwd).join(', ')}: its services run as real processes, from their images`,
+    `  read  ${namedFiles.map(relativeToCwd).join(', ')}: its services run as real processes, from their images`,
     '',
     ...memberLines.map(sanitizeLine),
-    ...(remarks.length > 0 ? [''] : []),
-    ...describeRemarks(remarks).map((line) => `${style.yellow(' note ')}  ${sanitizeLine(line)}`),
+    ...(notes.length > 0 ? [''] : []),
+    ...notes.map((line) => `${style.yellow(' note ')}  ${sanitizeLine(line)}`),
   ];
 }

@@ -1,11 +1,9 @@
 /** Builds the project of `quorate init --cluster etcd`, and of the other real services, from the shipped examples. */
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { isMap, isScalar, type Pair, parseDocument, type YAMLMap } from 'yaml';
 import { CLUSTER_FILE } from '../features/import/index.ts';
 import { findDiskObstacle } from '../features/machine/disk/requirements.ts';
-import { packageRoot, type Replacement, templateFiles } from './scaffold.ts';
+import { readExample, starterCluster } from '../features/services/starters.ts';
+import { type Replacement, templateFiles } from './scaffold.ts';
 
 export interface RealService {
   /** Its directory in `examples/services` and in `templates/real-service`. */
@@ -64,7 +62,6 @@ export const REAL_RUN_COMMAND = 'npx quorate run --allow-commands --keep-logs lo
 const NAMESPACE_NOTE =
   'On Ubuntu 24.04 or later, allow user namespaces first: `sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`. This lifts a protection for all users until the next boot.';
 export const WORKFLOW_FILE = '.github/workflows/quorate.yml';
-const LINE_WIDTH = 116;
 
 function autostartNote(unit: string): string {
   return `The package starts a server that the test does not use. If you do not need it either, run \`sudo systemctl disable --now ${unit}\`.`;
@@ -111,59 +108,20 @@ export function realServiceFiles(
   ]);
 
   const parts = templateFiles(`real-service/${service.name}`, []);
-  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}\n${starterCluster(service)}`);
+  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}\n${starterCluster(service.name)}`);
   files.set('first.yaml', files.get('first.yaml') + parts.get('first.yaml')!);
   files.set(
     WORKFLOW_FILE,
     withInstallScript(files.get(WORKFLOW_FILE)!, parts.get('ci-install.sh')!),
   );
   for (const script of service.scripts ?? [])
-    files.set(script, parts.get(script) ?? readExample(service, script));
+    files.set(script, parts.get(script) ?? readExample(service.name, script));
 
   return files;
-}
-
-/** The text of the service's cluster file, without a header. */
-export function starterCluster(service: Pick<RealService, 'name'>): string {
-  const patch = templateFiles(`real-service/${service.name}`, []).get('cluster-patch.yaml');
-  return patched(readExample(service, CLUSTER_FILE), patch);
-}
-
-function readExample({ name }: Pick<RealService, 'name'>, file: string): string {
-  return readFileSync(join(packageRoot(), 'examples/services', name, file), 'utf8');
 }
 
 export function withInstallScript(workflow: string, script: string): string {
   return workflow.replace(/^( +)own-install-script$/m, (_, indent: string) =>
     script.trimEnd().replace(/^/gm, indent),
   );
-}
-
-/** Unlike `extends`, a patch leaves the user with a single file to adapt. */
-function patched(cluster: string, patch: string | undefined): string {
-  if (patch === undefined) return cluster;
-
-  const document = parseDocument(cluster);
-  mergeInto(document.contents as YAMLMap, parseDocument(patch).contents as YAMLMap);
-  return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: false });
-}
-
-/** Merges maps key by key. `null` removes a key, and any other value replaces it. */
-function mergeInto(target: YAMLMap, patch: YAMLMap): void {
-  target.flow = patch.flow === true;
-
-  for (const pair of patch.items) {
-    const { key, value } = pair;
-    const oldValue = target.get(key, true);
-    if (isScalar(value) && value.value === null) target.delete(key);
-    else if (isMap(oldValue) && isMap(value)) mergeInto(oldValue, value);
-    else setPair(target, pair);
-  }
-}
-
-/** Unlike `YAMLMap.set`, this keeps the comment above the new key. */
-function setPair({ items }: YAMLMap, pair: Pair): void {
-  const index = items.findIndex(({ key }) => String(key) === String(pair.key));
-  if (index === -1) items.push(pair);
-  else items[index] = pair;
 }

@@ -99,6 +99,18 @@ function drawHosts(
   });
   builder.addTable('HOSTS', rows);
 
+  const containers = hosts.flatMap(({ name, service }) =>
+    service ? { host: name, ...service } : [],
+  );
+  for (const replicas of groupBy(containers, ({ name }) => name)) {
+    const { name, settings } = replicas[0]!;
+    const heading = `SERVICE ${name}, on ${replicas.map(({ host }) => host).join(', ')}`;
+    builder.addTable(
+      heading,
+      settings.map((setting) => [setting.name, setting.value]),
+    );
+  }
+
   const copies = hosts.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
   for (const equalCopies of groupBy(copies, ({ file }) => JSON.stringify(file))) {
     const names = equalCopies.map(({ name }) => name);

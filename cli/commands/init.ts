@@ -44,7 +44,7 @@ export const addInit: AddCommand = (program, lazy) =>
     .addOption(
       new Option(
         '--compose <file>',
-        'convert a Compose file into a test of its real services; Hadoop and HBase are imported as with --conf',
+        'create tests for the real services of a Compose file; Hadoop and HBase are imported as with --conf',
       ).conflicts(['conf', 'cluster', 'plugin', 'template', 'connectTo']),
     )
     .addOption(connectToOption())

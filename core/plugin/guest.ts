@@ -25,7 +25,12 @@ export {
   isBroadcast,
   RECEIVE_BUFFER_BYTES,
 } from '../simulator/host/network/datagrams.ts';
-export { attachStandIn, type PollAnswer } from '../simulator/host/outside/stand-ins.ts';
+export {
+  attachStandIn,
+  type HealthReport,
+  type PollAnswer,
+  RECHECK_COMMAND,
+} from '../simulator/host/outside/stand-ins.ts';
 export { withoutRemovedVariables } from '../simulator/host/process/start-changes.ts';
 export { withoutTraps } from '../workers/traps.ts';
 export * from './declarations/programs.ts';

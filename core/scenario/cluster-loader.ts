@@ -12,6 +12,13 @@ import { didYouMean } from '../plugin/values/names.ts';
 import { collectInto, formatList, report } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/values/source.ts';
 import type { Waiver } from '../rules/waiver.ts';
+import {
+  type ComposeCluster,
+  type ComposeReader,
+  clusterOfComposeFile,
+  composePaths,
+  mergeAdditions,
+} from './compose.ts';
 import { documentChecker } from './document-schemas.ts';
 import { listPackagedClusters } from './load/packaged-clusters.ts';
 import { PluginList } from './load/plugin-list.ts';
@@ -96,6 +103,8 @@ export interface LoadContext {
   readonly params: ReadonlyMap<string, string>;
   /** Absent in a browser, whose page has the files that the import wrote. */
   readonly importSource?: SourceImporter | undefined;
+  /** Absent in a browser. */
+  readonly readCompose?: ComposeReader | undefined;
   /** For a scenario of an earlier release: returns today's name of a built-in cluster, and any other name as it is. */
   readonly renameBuiltIn?: (name: string) => string;
 }
@@ -105,6 +114,7 @@ interface MergedCluster {
   /** The built-in cluster at the end of the chain of `extends`. */
   readonly builtIn?: string | undefined;
   readonly imported?: ImportedSource | undefined;
+  readonly composed?: ComposeCluster;
 }
 
 export class ClusterLoader {
@@ -148,9 +158,9 @@ export class ClusterLoader {
     const merged = await this.#extended([map], chain, layers);
     if (!merged) return undefined;
 
-    const { builtIn, imported } = merged;
+    const { builtIn, imported, composed } = merged;
     const extended = layers.applyTo(merged.map);
-    const plugins = await this.#loadPlugins(extended);
+    const plugins = await this.#loadPlugins(extended, composed);
     if (!plugins) return undefined;
 
     const { sources, software, use, maxTime } = this.context;
@@ -168,8 +178,9 @@ export class ClusterLoader {
     const claims = new Map<string, Span>();
 
     try {
-      const model = readCluster({ ...source, ...plugins, origins, claims });
-      if (!model) return undefined;
+      const read = readCluster({ ...source, ...plugins, origins, claims });
+      if (!read) return undefined;
+      const model = composed ? { ...read, compose: composed.plan } : read;
 
       const isClaimed = (host: string, role: string) => claims.has(`${host} ${role}`);
       const voters = addedVoters(model, layers.added, registry, origins, isClaimed);
@@ -187,8 +198,9 @@ export class ClusterLoader {
       if (!tooLarge) warnings.advise(model, origins);
 
       const written: StepSources = new Map();
+      const isBareOnly = tooLarge !== undefined;
       const stages = readStages(
-        { root, cluster: model, registry, use, written, isBareOnly: tooLarge !== undefined },
+        { root, cluster: model, registry, use, written, isBareOnly, composed },
         this.problems,
       );
 
@@ -234,6 +246,7 @@ export class ClusterLoader {
     layers: HostLayers,
   ): Promise<MergedCluster | undefined> {
     const [map] = maps;
+    if (entryOf(map, 'compose')) return this.#composed(maps, layers);
     if (entryOf(map, 'source')) return this.#corrected(maps, layers);
     if (!entryOf(map, 'extends')) {
       const builtIn = [map.at.file].find(isClusterName);
@@ -276,6 +289,38 @@ export class ClusterLoader {
     return { map: mergeClusters(base, map), imported };
   }
 
+  /** Merges the first of `maps` with the cluster that its Compose project describes. */
+  async #composed(
+    maps: readonly [MapNode, ...MapNode[]],
+    layers: HostLayers,
+  ): Promise<MergedCluster | undefined> {
+    const [map] = maps;
+    const { at } = entryOf(map, 'compose')!.value;
+    const rival = entryOf(map, 'extends') ?? entryOf(map, 'source');
+    if (rival)
+      return report(
+        this,
+        'language/both',
+        { keys: `\`compose\` and \`${rival.key}\`` },
+        rival.keyAt,
+      );
+
+    const { sources, readCompose } = this.context;
+    const paths = composePaths(map);
+    if (!paths) return report(this, 'cluster/compose-is-no-path', {}, at);
+    if (!readCompose) return report(this, 'cluster/compose-not-read', {}, at);
+
+    const composed = await readCompose({ paths, additions: mergeAdditions(maps) }).catch((error) =>
+      this.#reportError(error, at),
+    );
+    if (!composed) return undefined;
+
+    for (const [name, text] of composed.sources) sources.texts.set(name, text);
+    if ('problems' in composed) return void this.problems.push(...composed.problems);
+    if (!layers.add(composed.root) || !layers.add(map)) return undefined;
+    return { map: mergeClusters(composed.root, map), composed };
+  }
+
   /** Adds the files that the import writes to the sources. */
   async #import(importSource: SourceImporter, { text, at }: ScalarNode, maps: readonly MapNode[]) {
     const { sources, known, software } = this.context;
@@ -313,6 +358,9 @@ export class ClusterLoader {
     }
     if ('why' in read) return report(this, 'input/unreadable', { path, why: read.why }, at);
 
+    const composeCluster = clusterOfComposeFile(file, read.text);
+    if (composeCluster) return { file, root: composeCluster };
+
     const yaml = known.read.getOrInsertComputed(file, () => readYaml(file, read.text));
     for (const problem of yaml.problems) this.problem(problem);
 
@@ -336,7 +384,7 @@ export class ClusterLoader {
    * source adds, the built-in plugins of listed roles that are still unknown, and `node` if `programs` has commands.
    * Returns undefined after reporting a problem.
    */
-  async #loadPlugins(root: MapNode) {
+  async #loadPlugins(root: MapNode, composed: ComposeCluster | undefined) {
     const { sources } = this.context;
     const at = entryOf(root, 'plugins')?.keyAt ?? root.at;
 
@@ -350,7 +398,7 @@ export class ClusterLoader {
 
       const registry = makeRegistry(plugins.definitions);
       const { problem } = collectInto(this.problems);
-      const programs = readPrograms({ cluster: root, registry, sources, problem });
+      const programs = readPrograms({ cluster: root, registry, sources, problem, composed });
       if (!programs) return undefined;
 
       return {

@@ -1,10 +1,12 @@
 /** A loaded and validated cluster, as plain data that can be sent to worker threads. */
 
 import type { Assumption } from '../plugin/declarations/assumption.ts';
+import type { Attachments } from '../plugin/declarations/attachments.ts';
 import type { ClusterPlan } from '../plugin/declarations/define.ts';
 import type { ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
+import type { Span } from '../plugin/values/source.ts';
 import type { Values } from '../plugin/values/type.ts';
 import type { FileSystemRules, RunAssumption, TunedSetting } from '../result/result.ts';
 import type { WriteBack } from '../simulator/host/disk/write-back.ts';
@@ -98,7 +100,40 @@ export interface ClusterModel extends ClusterPlan {
   readonly assumed?: readonly Assumption[];
   /** Set for a cluster with a `source:`. */
   readonly unsettled?: Unsettled;
+  /** Set for a cluster with `compose:`. */
+  readonly compose?: ComposePlan;
   readonly limits: { readonly events: number; readonly time: Micros; readonly bytes: number };
+}
+
+/** What a Compose project says beyond the settings of each program. */
+export interface ComposePlan {
+  /** The absolute paths of its Compose files. */
+  readonly files: readonly string[];
+  /** The absolute paths of `.env` and of each `env_file`. */
+  readonly variableFiles: readonly string[];
+  /** The variables that it has taken from those files, or from Quorate's environment. Their values are private. */
+  readonly variables: readonly ComposeVariable[];
+  readonly attachments: Attachments;
+  /** The keys that a run may be unable to honour, and that the user has not settled. */
+  readonly doubtfulKeys: readonly DoubtfulKey[];
+}
+
+export interface ComposeVariable {
+  readonly name: string;
+  readonly value: string;
+  readonly isFromShell: boolean;
+}
+
+export interface DoubtfulKey {
+  /** Such as `db.mem_limit`. */
+  readonly id: string;
+  readonly service: string;
+  readonly key: string;
+  /** It is honoured if the machine allows this. */
+  readonly needs?: 'several-users' | 'limits';
+  /** It only takes something away from the service, so ignoring it causes no failure. */
+  readonly isRestriction: boolean;
+  readonly at: Span;
 }
 
 /** What an import guessed or substituted, and the user has not settled. */

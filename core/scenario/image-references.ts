@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { Files } from './load/files.ts';
 
 /** `[REGISTRY/]REPOSITORY[:TAG][@DIGEST]`, as loosely as is safe to pass to a container engine. */
-const IMAGE_NAME = /^[a-z0-9][\w.:/@-]*$/i;
+export const IMAGE_NAME = /^[a-z0-9][\w.:/@-]*$/i;
 const ARCHIVE_NAME = /\.(tar|tar\.gz|tgz|tar\.zst)$/i;
 
 /**

@@ -13,6 +13,7 @@ import {
   type LoadContext,
   type LoadedCluster,
 } from './cluster-loader.ts';
+import { type ComposeReader, clusterOfComposeFile } from './compose.ts';
 import type { LoadSettings } from './deciding-settings.ts';
 import { disruptiveSteps } from './disruptive-steps.ts';
 import type { Param } from './expand/params.ts';
@@ -50,6 +51,7 @@ export interface LoadFilesOptions extends Partial<LoadSettings> {
   readonly known?: ClusterCache;
   readonly checkSteps?: boolean;
   readonly importSource?: SourceImporter;
+  readonly readCompose?: ComposeReader;
   /** Called before each file. If it returns true, the remaining files are not read. */
   readonly stopped?: () => boolean | Promise<boolean>;
 }
@@ -143,10 +145,22 @@ function createLoadContext(sources: Sources, options: LoadFilesOptions): LoadCon
     uptime,
     maxTime,
     importSource,
+    readCompose,
   } = options;
   const params = new Map(Object.entries(options.params ?? {}));
   const use = createStepsLoader(sources);
-  return { sources, plugins, use, known, software, uptime, maxTime, params, importSource };
+  return {
+    sources,
+    plugins,
+    use,
+    known,
+    software,
+    uptime,
+    maxTime,
+    params,
+    importSource,
+    readCompose,
+  };
 }
 
 function nothingMatched(paths: readonly string[]): Problem {
@@ -231,11 +245,12 @@ async function loadFile(
 
   const { text } = read;
   // Skip YAML files of other tools in a folder. Quorate's files have at least one of these keys.
-  const isProject = /(^|\/)cluster\.yaml$/.test(name) && /^source\s*:/m.test(text);
+  const isProject = /(^|\/)cluster\.yaml$/.test(name) && /^(source|compose)\s*:/m.test(text);
   const isOurs = named || isProject || QUORATE_TOP_LEVEL_KEY.test(text);
   if (!isOurs && !text.includes('timeline')) return nothingLoaded();
 
-  const yaml = readYaml(name, text);
+  const composeCluster = named ? clusterOfComposeFile(name, text) : undefined;
+  const yaml = composeCluster ? { root: composeCluster, problems: [] } : readYaml(name, text);
   // A scenario may also be indented, or written as JSON.
   if (!isOurs && !(yaml.root?.kind === 'map' && entryOf(yaml.root, 'timeline')))
     return nothingLoaded();

@@ -7,7 +7,9 @@
  */
 
 import { QuorateError } from '../base/errors/quorate-error.ts';
-import type { CommandPlan, ImagePlan, ProgramPlan } from '../plugin/declarations/programs.ts';
+import type { ImagePlan } from '../plugin/declarations/containers.ts';
+import { DEFAULT_STOP_GRACE_MS, serviceOn } from '../plugin/declarations/containers.ts';
+import type { CommandPlan, ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import type { Selector } from '../plugin/matchers/selector.ts';
 import type { ClusterModel } from './cluster-model.ts';
@@ -27,6 +29,15 @@ export function hasImage(program: ProgramPlan): program is ImageProgram {
 
 export function imagePrograms({ programs = [] }: ClusterModel): ImageProgram[] {
   return programs.filter(hasImage);
+}
+
+/** How long Docker would wait after the stop signal. Undefined for a process that has no image. */
+export function stopGraceUs(
+  cluster: ClusterModel,
+  { host, program }: { readonly host: string; readonly program: string },
+): number | undefined {
+  const image = imagePrograms(cluster).find(({ name }) => name === program)?.command.image;
+  return image && (serviceOn(image, host)?.stopGraceMs ?? DEFAULT_STOP_GRACE_MS) * 1_000;
 }
 
 /** @throws QuorateError services/unsupported, which says that `what` cannot use this cluster */

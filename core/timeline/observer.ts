@@ -27,7 +27,12 @@ export interface RunObserver {
   afterWorkloadsStart?(): void;
 
   /** `path` is the step's position in the file. */
-  beforeStep?(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void>;
+  beforeStep?(
+    step: Step,
+    scope: StepScope,
+    nextPath: NextPath,
+    path: string,
+  ): Promise<void> | undefined;
   /** Returns why the step should be skipped, if it should. */
   skipReason?(scope: StepScope): string | undefined;
   onStepBegin?(step: Step, scope: StepScope): void;
@@ -39,6 +44,8 @@ export interface RunObserver {
   /** The step's work is over, whether or not it has passed. */
   onStepEnd?(scope: StepScope): void;
   onStepPass?(step: Step, scope: StepScope, beganUs: number, outcome: StepOutcome): void;
+  /** A fault has been undone, by a step or by its `for`. */
+  onHeal?(): void;
   /** Also called for a step that was skipped or has failed. */
   onStepResult?(result: StepResult): void;
 

@@ -89,8 +89,10 @@ export class TimelineRunner {
     const { scenario, uptimeUs, supervisor } = this.context;
     const scope = { names: new BoundNames(), path: SETUP_PATH, depth: 0, setup: true };
     const steps = setupWithUptime(scenario, uptimeUs);
-    // The supervisor restarts nothing until the last setup stage has ended. An uptime that follows that stage must run
-    // with the supervisor on, so it is left out here.
+    supervisor.memberRestarts.watch();
+
+    // The supervisor restarts nothing else until the last setup stage has ended. An uptime that follows that stage must
+    // run with the supervisor on, so it is left out here.
     const endsWithUptime = uptimeUs > 0 && scenario.stepsUntilRunning === undefined;
     await this.runSteps(endsWithUptime ? scenario.setup : steps, scope);
 

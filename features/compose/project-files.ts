@@ -51,17 +51,18 @@ export function findNamedProject(input: ImportInput): Pick<ProjectFiles, 'files'
   const { file, directory, path } = input;
   if (file) return { files: [file], directory };
 
-  const project = findProjects(input).find(
-    (found) => found.isDefault && found.directory === directory,
+  const present = DEFAULT_NAMES.map((name) => join(directory, name)).filter((candidate) =>
+    DISK_FILES.kindOf(candidate),
   );
-  if (!project) throw new QuorateError('import/no-compose-file', { path });
-  return project;
+  const files = defaultFiles(input, directory, present);
+  if (files.length === 0) throw new QuorateError('import/no-compose-file', { path });
+  return { files, directory };
 }
 
 /** Whether this is a Compose file, judging by its top-level keys. Accepts version 1, which has no `services` key. */
 function isCompose(path: string, text: string): boolean {
   if (/compose/.test(basename(path)) && COMPOSE_KEY.test(text))
-    return !SIGN_OF_OTHER_TOOL.test(text);
+    return !SIGN_OF_OTHER_TOOL.test(text) || /^services\s*:/m.test(text);
   const [, indent = ''] = /^( *)[^\s#-]/m.exec(text) ?? [];
   return new RegExp(`^${indent}(\\{.*)?["']?services["']?\\s*:`, 'm').test(text);
 }
@@ -94,10 +95,11 @@ function defaultFiles(input: ImportInput, directory: string, paths: readonly str
   const base = DEFAULT_NAMES.map((name) => join(directory, name)).find((path) =>
     paths.includes(path),
   );
-  const override = OVERRIDES.map((name) => join(directory, name)).find((path) =>
-    DISK_FILES.kindOf(path),
-  );
-  return base === undefined ? [] : [base, override ?? []].flat();
+  return base === undefined ? [] : [base, findOverride(directory) ?? []].flat();
+}
+
+export function findOverride(directory: string): string | undefined {
+  return OVERRIDES.map((name) => join(directory, name)).find((path) => DISK_FILES.kindOf(path));
 }
 
 function otherProjects(

@@ -7,6 +7,7 @@
  */
 
 import { dirname } from 'node:path';
+import type { ComposeVariable } from '../../core/scenario/cluster-model.ts';
 import type { ImportInput } from '../source-files/input.ts';
 import { ComposeModel } from './fields/model.ts';
 import type { ProjectFiles } from './project-files.ts';
@@ -17,11 +18,13 @@ export class ComposeProject {
   readonly services: readonly ComposeService[];
   readonly #model: ComposeModel;
 
+  /** @param shell the variables of the user's shell. An import takes none, so that it is the same everywhere */
   constructor(
     readonly input: ImportInput,
     { files, directory }: Pick<ProjectFiles, 'files' | 'directory'>,
+    shell: NodeJS.ProcessEnv = {},
   ) {
-    const model = new ComposeModel(input, files, directory);
+    const model = new ComposeModel(input, files, directory, shell);
     this.#model = model;
     this.services = [...model.services].map(
       ([name, field]) => new ComposeService(name, field, model),
@@ -51,6 +54,11 @@ export class ComposeProject {
   /** The variables that were used so far, and have no value. */
   get unset(): Set<string> {
     return this.#model.unset;
+  }
+
+  /** The variables that were used so far, and have a value. */
+  get usedVariables(): ComposeVariable[] {
+    return [...this.#model.usedVariables.values()];
   }
 
   /** Finds a service by its name or its `container_name`. */

@@ -1,5 +1,6 @@
 /** A service of a Compose project. The files in keys/ read its larger parts. project.ts says why all are getters. */
 
+import type { Port, ProcessSettings } from '../../core/plugin/declarations/containers.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import type { ComposeField } from './fields/field.ts';
 import type { ComposeModel } from './fields/model.ts';
@@ -17,8 +18,10 @@ import { Healthcheck } from './keys/healthcheck.ts';
 import { keysOf, reportInvalidValues, type ServiceKey, type WrittenKey } from './keys/known.ts';
 import { Grant, readTmpfs, readVolumesFrom, Volume } from './keys/mounts.ts';
 import { ServiceNetworks } from './keys/networks.ts';
+import { readPorts } from './keys/ports.ts';
+import { readConfinements, readExtraCapabilities, readProcessSettings } from './keys/process.ts';
 import { type RestartPolicy, readRestartPolicy, readStopGraceMs } from './keys/restart.ts';
-import type { Variable, VariableLookup } from './variables.ts';
+import type { Variable } from './variables.ts';
 
 export class ComposeService {
   readonly healthcheck: Healthcheck;
@@ -35,11 +38,6 @@ export class ComposeService {
     this.#model = model;
     this.healthcheck = new Healthcheck(field.get('healthcheck'));
     this.networks = new ServiceNetworks(name, field, model);
-  }
-
-  /** The same service, with other values for its variables. */
-  withLookup(wrap: (lookup: VariableLookup) => VariableLookup): ComposeService {
-    return new ComposeService(this.name, this.#field.withLookup(wrap), this.#model);
   }
 
   /** False if something else than a map stands under its name. */
@@ -169,8 +167,7 @@ export class ComposeService {
     return readVolumesFrom(this.#field);
   }
 
-  /** The targets. */
-  get tmpfs(): string[] {
+  get tmpfs(): ReturnType<typeof readTmpfs> {
     return readTmpfs(this.#field);
   }
 
@@ -196,6 +193,32 @@ export class ComposeService {
   /** Undefined if a container that exits stays down. */
   get restartPolicy(): RestartPolicy | undefined {
     return readRestartPolicy(this.#field);
+  }
+
+  get ports(): Port[] {
+    return readPorts(this.#field, this.#model.input);
+  }
+
+  get process(): ProcessSettings {
+    return readProcessSettings(this.#field);
+  }
+
+  /** Those of `cap_add` that Docker does not give anyway. */
+  get extraCapabilities(): string[] {
+    return readExtraCapabilities(this.#field);
+  }
+
+  /** The items of `security_opt` that confine the process. */
+  get confinements(): string[] {
+    return readConfinements(this.#field);
+  }
+
+  get platform(): string | undefined {
+    return this.#field.get('platform').text;
+  }
+
+  get stopSignal(): string | undefined {
+    return this.#field.get('stop_signal').text || undefined;
   }
 
   get stopGraceMs(): number {

@@ -19,10 +19,10 @@ import type { Plain, StormAction } from './storm/storm.ts';
 
 /** Matches the space-joined YAML key paths in a scenario whose single-line values are file paths. */
 const KEY_WITH_PATH =
-  /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ (script|cwd|dotenv)$|^cluster programs \S+( hosts \S+)? env-file$| use$/;
+  /^cluster( extends| source| compose)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster (programs|services) \S+ (script|cwd|dotenv)$|^cluster (programs|services) \S+( hosts \S+)? env-file$| use$/;
 /** Here a value is a path, or begins with one, only if it has that form. */
 const KEY_OF_IMAGE = /^cluster programs \S+ image$/;
-const KEY_OF_VOLUME = /^cluster programs \S+( hosts \S+)? volumes$/;
+const KEY_OF_VOLUME = /^cluster (programs|services) \S+( hosts \S+)? volumes$/;
 
 /** Returns `path` as it should be written in a file in `directory`. */
 export function portablePath(directory: string, path: string): string {
@@ -44,7 +44,8 @@ function topDirectoryOf(path: string): string | undefined {
 export function copyScenarioSection(directory: string, node: SourceNode, section: string): unknown {
   return toPlainData(node, ({ text, block, at }, keys) => {
     const keyPath = [section, ...keys].join(' ');
-    const isModelFile = /^cluster programs \S+ workload model$/.test(keyPath) && /[./]/.test(text);
+    const isModelFile =
+      /^cluster (programs|services) \S+ workload model$/.test(keyPath) && /[./]/.test(text);
     const isPath =
       KEY_WITH_PATH.test(keyPath) ||
       isModelFile ||

@@ -1,7 +1,8 @@
-/** Loads the user's scenario and cluster files, and imports the sources that these name under `source:`. */
+/** Loads the user's scenario and cluster files, with what these name under `source:` and `compose:`. */
 
 import { resolve } from 'node:path';
 import { displayPath } from '../../core/base/util/paths.ts';
+import type { ComposeRequest } from '../../core/scenario/compose.ts';
 import { cachedFiles } from '../../core/scenario/load/cached-files.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import {
@@ -33,5 +34,9 @@ export function loadProject(
     });
     return 'problems' in imported ? imported : sourceForLoader(imported, cwd);
   };
-  return loadScenarios(paths, { importSource, files, ...options });
+  const readCompose = async (request: ComposeRequest) => {
+    const { readComposeCluster } = await import('../services/from-compose/read-cluster.ts');
+    return readComposeCluster(request, cwd);
+  };
+  return loadScenarios(paths, { importSource, readCompose, files, ...options });
 }

@@ -21,6 +21,7 @@ import { StartedCommands } from './members/started-commands.ts';
 import { checkVersions } from './members/versions.ts';
 import { SERVICES_RULES } from './rules/index.ts';
 import { KeptOutput } from './run-folder/kept-output.ts';
+import { reachData } from './run-folder/reach-data.ts';
 import { scanNamedFiles } from './secrets/file-secrets.ts';
 import { maskedReport, outsideSecrets, withoutSecrets } from './secrets/output-secrets.ts';
 import { servicesMode } from './services-mode.ts';
@@ -85,7 +86,9 @@ export async function runWithCommands(
   await using resources = await openResources(scenario, options.seed, (source, lines) =>
     keptOutput?.logs.append(source, lines, commands.all),
   );
-  const { pace, disks } = resources;
+  const { pace, disks, isolation } = resources;
+  if (isolation) await images.prepareOwners(isolation);
+
   const members = new MemberStates();
   const faults = new RealFaults();
   const stalls = new StallJudge(pace.meter, pace.throttling);
@@ -134,7 +137,11 @@ export async function runWithCommands(
     if (keptOutput) {
       const ended = { commands, faults: faults.results, clock: wallClockOf(resources) };
       await resources.stopProcesses();
-      keptOutput.save({ ...ended, keepsData: mayFail, disks: disks?.mounts });
+      keptOutput.save({
+        ...ended,
+        keepsData: mayFail,
+        reach: (path) => reachData(resources, path),
+      });
     }
   }
 }

@@ -18,10 +18,14 @@ import {
   restartObserver,
 } from './exits/failed-starts.ts';
 import { MemberExits } from './exits/member-exits.ts';
+import { RestartWatch } from './exits/restarts.ts';
 import { earlyEndObserver } from './faults/early-end.ts';
 import { observeIdleDiskFaults } from './faults/idle-faults.ts';
 import type { RealFaults } from './faults/real-faults.ts';
+import { failOnUnhealthyDependency } from './health/dependencies.ts';
+import { Recoveries } from './health/recoveries.ts';
 import type { ClusterImages } from './members/containers/cluster-images.ts';
+import { observeDoubtfulKeys } from './members/containers/doubtful-keys.ts';
 import type { MemberDisks } from './members/member-disks.ts';
 import type { MemberStates } from './members/member-states.ts';
 import { RealProcesses } from './members/real-processes.ts';
@@ -55,7 +59,7 @@ export function servicesMode(
   { commands, members, faults, stalls }: RunRecords,
   { images, kept, optionalSteps = [], onWatch }: ModeOptions,
 ): RunMode {
-  const { gateway, pace, pageFile, disks, usedPaths } = resources;
+  const { gateway, pace, pageFile, disks, usedPaths, isolation } = resources;
   return {
     ...SIMULATED_MODE,
     isReplayable: false,
@@ -81,12 +85,14 @@ export function servicesMode(
       timelineRun.judge.register(SERVICES_RULES);
       const exits = new MemberExits(timelineRun, members);
       observeUnusableClients(timelineRun);
-      const starts = failOnExitAtStart(timelineRun, exits);
+      observeDoubtfulKeys(timelineRun, images);
+      const starts = failOnExitAtStart(timelineRun, exits, images);
       const stallObservers = stalls.attach(timelineRun);
 
       const outsideData = new OutsideData(timelineRun, {
         members,
         commands,
+        isolation,
         usedPaths: usedPaths.byHost,
       });
       disks?.on('dataLoss', (host) => outsideData.onDataLoss(host));
@@ -97,7 +103,10 @@ export function servicesMode(
         outsideData,
         disks && diskObserver(disks, timelineRun),
         starts,
+        failOnUnhealthyDependency(timelineRun),
+        new Recoveries(timelineRun, members, faults),
         restartObserver(timelineRun, members, onWatch),
+        new RestartWatch(timelineRun, faults),
         earlyEndObserver(histories, optionalSteps),
       ]);
     },

@@ -28,7 +28,6 @@ const MAX_FILE_BYTES = 20_000_000;
 const VARIABLE_FILE = /\.env$/;
 /** The import searches all of these, although most belong to other programs. */
 const SEARCHED_FILE = /\.(sh|conf|ya?ml|json)$/;
-/** A running cluster has no files. */
 const NO_FILES: DiskListing = {
   files: [],
   aliases: [],
@@ -46,6 +45,10 @@ export interface ImportProblems {
 
 interface InputOptions extends Pick<Corrections, 'onlyStarted'> {
   readonly files?: Files | undefined;
+  /** The directory to which the names of files in places are relative. */
+  readonly cwd?: string;
+  /** False leaves `paths` empty, for a reader that needs no search. */
+  readonly listsFiles?: boolean;
 }
 
 export class ImportInput {
@@ -81,14 +84,19 @@ export class ImportInput {
   constructor(
     readonly path: string,
     readonly edited: ReadonlyMap<string, string> = new Map(),
-    { onlyStarted = false, files = cachedFiles(DISK_FILES) }: InputOptions = {},
+    {
+      onlyStarted = false,
+      files = cachedFiles(DISK_FILES),
+      cwd = process.cwd(),
+      listsFiles = !isUrl(path),
+    }: InputOptions = {},
   ) {
     this.onlyStarted = onlyStarted;
-    this.sources = new Sources(files, process.cwd(), edited);
+    this.sources = new Sources(files, cwd, edited);
     this.file = namedFile(path);
     this.directory = this.file ? dirname(this.file) : resolve(path);
 
-    const listing = isUrl(path) ? NO_FILES : this.#list(this.directory);
+    const listing = listsFiles ? this.#list(this.directory) : NO_FILES;
     const newFiles = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
     this.paths = [...listing.files, ...newFiles];
     this.#listedFiles = new Set(listing.files);
@@ -162,7 +170,7 @@ export class ImportInput {
 
   /** The files that were read so far, if only to find out what they are. */
   get readPaths(): string[] {
-    return [...this.sources.texts.keys()].map((name) => resolve(name));
+    return [...this.sources.texts.keys()].map((name) => resolve(this.sources.cwd, name));
   }
 
   /** Returns the texts of all input files by name. A binary or oversized file is represented by its hash or size. */

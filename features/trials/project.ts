@@ -16,7 +16,7 @@ export interface ClusterPaths {
 }
 
 /** Compose files and manifests have none of these top-level keys. */
-const QUORATE_KEYS = ['hosts', 'extends', 'source', 'cluster', 'timeline'];
+const QUORATE_KEYS = ['hosts', 'extends', 'source', 'compose', 'cluster', 'timeline'];
 
 /** Whether the path is a Quorate YAML file. */
 export function isOurs(path: string): boolean {

@@ -5,6 +5,7 @@ import { t } from '../../core/plugin/index.ts';
 const program = t.text({ about: 'the name of the program', among: 'programs' });
 const terminal = t.text({ about: 'the name of the terminal' });
 const workload = t.text({ about: 'the name of the workload in the scenario' });
+const status = t.int({ about: 'the exit status of the container' });
 const line = t.int({ about: 'the number of the typed line' });
 const operation = t.int({ about: 'the number of the operation' });
 
@@ -36,6 +37,16 @@ export const events = {
       if (signal === 'POWER') return 'dies in the power failure';
       return signal ? `is killed by SIG${signal}` : `exits with status ${code}`;
     },
+    { importance: 'high' },
+  ),
+  'process/restarted': t.event(
+    { program, status },
+    ({ status }) => `is restarted by its policy, after status ${status}`,
+    { importance: 'high' },
+  ),
+  'process/given-up': t.event(
+    { program, status },
+    () => 'stays down, since its restart policy has no retries left',
     { importance: 'high' },
   ),
   'process/stopped': t.event({ program }, () => 'is paused', { importance: 'high' }),

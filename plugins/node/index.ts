@@ -1,7 +1,7 @@
 /** `node`: runs the scripts under `programs:` of a cluster, unchanged, as simulated processes. It also declares plugins/programs. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { events, exclusiveOf, programRole, serviceOf } from '../programs/api.ts';
+import { events, exclusiveOf, programRole, restartMeasures, serviceOf } from '../programs/api.ts';
 import { startScript } from './script.ts';
 
 export default definePlugin({
@@ -12,7 +12,9 @@ export default definePlugin({
   roleOf: (program) => programRole(program, startScript),
   serviceOf: (programs) => {
     const service = serviceOf(programs);
-    return { ...service, invariants: { ...service.invariants, exclusive: exclusiveOf(programs) } };
+    const invariants = { ...service.invariants, exclusive: exclusiveOf(programs) };
+    const measures = restartMeasures(programs);
+    return { ...service, invariants, ...(measures && { measures }) };
   },
   invariants: { exclusive: exclusiveOf([]) },
 });

@@ -5,6 +5,7 @@
 
 export { events } from './events.ts';
 export { exclusiveOf } from './exclusive.ts';
+export { restartMeasures } from './restarts.ts';
 export { programRole, type StartScript } from './role.ts';
 export { lineReader } from './states.ts';
 export { traceOf } from './trace.ts';

@@ -19,6 +19,16 @@ export const events = {
     },
     { importance: 'low' },
   ),
+  health: t.event(
+    {
+      role,
+      status: t.oneOf(['starting', 'healthy', 'unhealthy', 'unchecked'], {
+        about: 'what its healthcheck or its ports show; `unchecked` if it has neither',
+      }),
+      why: t.text({ about: 'why it is not healthy' }),
+    },
+    ({ status, why }) => `is ${status}${why && `: ${why}`}`,
+  ),
   acted: t.event(
     { role, state: t.text({ about: 'the state under `exclusive`' }), text },
     ({ state, text }) => `acts as ${state}: "${text}"`,

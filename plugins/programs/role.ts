@@ -1,11 +1,13 @@
 /** Turns a program from the cluster file into a role whose state is derived from the program's output. */
 
-import { type ProgramPlan, UNKNOWN_STATE } from '../../core/plugin/guest.ts';
+import { hasHealth, type ProgramPlan, UNKNOWN_STATE } from '../../core/plugin/guest.ts';
 import type { RoleDefinition, System } from '../../core/plugin/index.ts';
 import { startCommand } from './stand-in.ts';
 
 /** The only state of a program that declares none. */
 const STARTED = 'started';
+/** An image often prepares its data at its first start, and Docker's first healthcheck comes only after 30 s. */
+const CONTAINER_READY_WITHIN_US = 120_000_000;
 
 /** Runs a program's `script` inside the simulation. */
 export type StartScript = (
@@ -16,7 +18,8 @@ export type StartScript = (
 ) => void;
 
 export function programRole(program: ProgramPlan, startScript: StartScript): RoleDefinition {
-  const { script, http, readyWithinUs } = program;
+  const { script, http } = program;
+  const { readyWithinUs = hasHealth(program) ? CONTAINER_READY_WITHIN_US : undefined } = program;
   const unknownState = program.command?.poll && UNKNOWN_STATE;
   const states = Object.keys(program.states ?? {}).concat(unknownState ?? []);
 
@@ -51,12 +54,24 @@ function standingOf(program: ProgramPlan): NonNullable<RoleDefinition['standing'
   return { ...Object.fromEntries(leading), ...program.standing, ...unanswered };
 }
 
-/** A program with a leader state is ready only when it has a leader: in Raft, all start as followers. */
 function readyOf(program: ProgramPlan): RoleDefinition['ready'] {
-  const { name, states = {}, standing = {} } = program;
+  const { name, command, states } = program;
+  const members = { role: name, host: `each member of ${name}` };
+  const health = hasHealth(program) && { ready: true };
+
   // One may exit before the others have started. The run decides later whether the scenario expects that.
-  if (program.command && !program.states)
-    return { role: name, host: `each member of ${name}`, is: `<${STARTED}|gone>` };
+  // A service of a Compose project is awaited instead, since its restart policy may bring it back.
+  const awaited = command?.image?.compose ? STARTED : `<${STARTED}|gone>`;
+  if (command && !states) return { ...members, is: awaited, ...health };
+
+  const led = ledOf(program);
+  if (!health) return led;
+  const healthy = { ...members, is: `<${Object.keys(states!).join('|')}|${STARTED}>`, ...health };
+  return led ? { all: [led, healthy] } : healthy;
+}
+
+/** A program with a leader state is ready only when it has a leader: in Raft, all start as followers. */
+function ledOf({ name, states = {}, standing = {} }: ProgramPlan): RoleDefinition['ready'] {
   const settled = Object.keys(states).filter((state) => standing[state] !== 'seeks');
   const leading = settled.filter((state) => standing[state] === 'leads');
   if (leading.length === 0 || leading.length === settled.length) return undefined;

@@ -1,7 +1,8 @@
 /** Runs the stand-in of a program with a `command`, and turns what the real process does into events. */
 
-import { attachStandIn, type ProgramPlan } from '../../core/plugin/guest.ts';
+import { attachStandIn, hasHealth, type ProgramPlan } from '../../core/plugin/guest.ts';
 import type { System } from '../../core/plugin/index.ts';
+import { healthReader } from './health.ts';
 import { answerReader, lineReader } from './states.ts';
 import { traceOf } from './trace.ts';
 
@@ -25,6 +26,9 @@ export function startCommand(sys: System, program: ProgramPlan, typed: readonly 
       if (text.trim() !== '') firstLine ??= text;
       readLine(text);
     },
+    onHealth: hasHealth(program)
+      ? healthReader(sys, program.name, (number) => standIn.recheck(number))
+      : () => {},
     onAnswer: answerReader(sys, program, onState),
     onUnexpectedExit: (status) =>
       reportExit(sys, program.name, status, lastLines, hasStarted ? undefined : firstLine),

@@ -11,6 +11,7 @@ import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { JsonSchema } from '../../../core/plugin/values/json-schema.ts';
 import { warning } from '../../../core/plugin/values/problem.ts';
 import type { Problem, SourceNode, Span } from '../../../core/plugin/values/source.ts';
+import { clusterOfComposeFile } from '../../../core/scenario/compose.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import { isClusterName } from '../../../core/scenario/named-clusters.ts';
 import { buildUncompactedSchema, type SchemaKind } from '../../../core/scenario/schema/index.ts';
@@ -59,7 +60,7 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
 function parseAcceptedFiles(course: LoadedCourse, configFile: string | undefined): ParsedFile[] {
   return [...filesOf(course, configFile)].flatMap(([file, { text, kind, registry }]) => {
     const isRejected = course.loaded.problems.some(({ at }) => at.file === file);
-    if (text === undefined || isRejected) return [];
+    if (text === undefined || isRejected || clusterOfComposeFile(file, text)) return [];
 
     const data: unknown = parse(text, { merge: true, logLevel: 'silent', maxAliasCount: -1 });
     return { file, text, data, kind, registry };

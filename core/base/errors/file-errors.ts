@@ -145,6 +145,22 @@ export const FILE_ERRORS = {
     message: 'this source cannot be imported in a browser',
     hint: 'Open the project with `quorate ui`, which imports it first.',
   },
+  'cluster/compose-is-no-path': {
+    message: '`compose` must be the path of a file or directory, or a list of files',
+    hint: 'Write `compose: ../compose.yaml`. What you add to a service goes under `services`.',
+  },
+  'cluster/compose-not-read': {
+    message: 'a Compose project runs real processes, which is not possible here',
+    hint: 'Run a scenario with `quorate run --allow-commands`.',
+  },
+  'cluster/nothing-to-settle': {
+    message: '`{id}` is no key that the Compose file has and Quorate does not honour',
+    hint: 'Delete it, or write it as `SERVICE.KEY`.',
+  },
+  'cluster/services-differ': {
+    message: 'another service of the program `{program}` has a different `{key}`',
+    hint: 'Write it once, so that it fits all of them.',
+  },
   'cluster/host-not-in-source': {
     message: 'the source has no host `{host}`',
     hint: 'Delete the entry. To add a host, list its `daemons`.',

@@ -76,8 +76,12 @@ export const IMPORT_ERRORS = {
     hint: 'Correct the value. `docker compose config` checks the whole file.',
   },
   'import/unconvertible': {
-    message: 'cannot convert `{field}`: it {why}',
-    hint: 'Convert a copy of this file without it.',
+    message: 'cannot honour `{field}`: it {why}',
+    hint: 'Override it in a second Compose file, or leave the service out: write `{name}: removed` under `services` in the cluster file.',
+  },
+  'import/unreadable-mount': {
+    message: 'cannot read `{path}`, with which the service would start',
+    hint: 'If it holds the data of an earlier run, start without them: add `{target}` to the `volumes` of `{name}`, under `services` in the cluster file.',
   },
   'import/unknown-field': {
     message: 'unknown field `{field}` in a service',

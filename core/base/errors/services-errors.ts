@@ -39,6 +39,15 @@ export const SERVICES_ERRORS = {
     message: 'cannot choose the user of `{name}`: {why}',
     hint: 'Only one user exists in a container here, and that user owns all files. Set `user` to the one that runs the service, by name or as `UID:GID`.',
   },
+  'services/bind-too-large': {
+    message:
+      '`{name}` needs a copy of `{path}`, which has more than {gibibytes} GiB or {files} files',
+    hint: 'Bind it read-only, or start without its files: add `{target}` to the `volumes` of `{name}`, under `services` in the cluster file.',
+  },
+  'services/no-healthcheck': {
+    message: '`{name}` has no healthcheck, so {dependents} can never see it healthy',
+    hint: 'Compose rejects this too. Give the service a `healthcheck`, or wait for `service_started`.',
+  },
   'services/no-image-command': {
     message: '`{name}` has nothing to run, because its image has no command',
     hint: 'Set `command`.',

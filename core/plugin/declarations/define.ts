@@ -84,7 +84,7 @@ export interface PluginDefinition {
   /** Returns the workloads, invariants and service definition for these scripts. Only the `node` plugin implements this. @internal */
   serviceOf?(
     programs: readonly ProgramPlan[],
-  ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms' | 'invariants'>;
+  ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms' | 'invariants' | 'measures'>;
   /** Shell commands, by name. */
   readonly commands?: Readonly<Record<string, CommandDefinition>>;
   /**

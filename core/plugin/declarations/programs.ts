@@ -5,6 +5,7 @@ import type { Matcher } from '../matchers/matcher.ts';
 import type { Span } from '../values/source.ts';
 import type { ClientDefaults } from '../workload/definition.ts';
 import type { OperationKind } from '../workload/operations.ts';
+import type { ImagePlan } from './containers.ts';
 import type { Standing } from './role.ts';
 
 /** Maps each state to patterns for the output lines that show the program has entered it. */
@@ -66,51 +67,6 @@ export interface CommandPlan {
   readonly at: Span;
 }
 
-/** The container image from which a real process runs. All paths on the user's machine are absolute. */
-export interface ImagePlan extends ContainerSettings {
-  /** As the user has written it. */
-  readonly reference: string;
-  /** Whether `reference` is a name such as `postgres:17`, and not a path. */
-  readonly isName: boolean;
-  /** The archive or OCI layout. For a name: where to look if no container engine has the image. */
-  readonly path: string;
-  /** The file with the values of `${{ dotenv.NAME }}`. */
-  readonly dotenv: string | undefined;
-  /** The words of the poll's `command`. */
-  readonly pollCommand: readonly string[] | undefined;
-  readonly hosts: Readonly<Record<string, ContainerSettings>>;
-}
-
-/** What overrides the image's own settings. A later layer adds to the lists of files and volumes, and replaces the rest. */
-export interface ContainerSettings {
-  readonly entrypoint: readonly string[] | undefined;
-  readonly command: readonly string[] | undefined;
-  /** `USER` or `USER:GROUP`, by name or number. */
-  readonly user: string | undefined;
-  readonly workdir: string | undefined;
-  readonly envFiles: readonly string[];
-  readonly volumes: readonly VolumePlan[];
-}
-
-export interface VolumePlan {
-  /** The path inside the container. */
-  readonly target: string;
-  /** The user's file or directory. Without it, the volume starts with the image's files. */
-  readonly source?: string | undefined;
-  readonly isReadOnly?: boolean | undefined;
-  /** Like a tmpfs, it is empty whenever the member starts. */
-  readonly isInMemory?: boolean | undefined;
-}
-
-/** Returns the settings of a program from an image on a host, lowest layer first. */
-export function containerLayers(image: ImagePlan, host: string): ContainerSettings[] {
-  return Object.hasOwn(image.hosts, host) ? [image, image.hosts[host]!] : [image];
-}
-
-export function allContainerLayers(image: ImagePlan): ContainerSettings[] {
-  return [image, ...Object.values(image.hosts)];
-}
-
 /** Asks a real process for its state. It has either `command` or `url`, which may have placeholders. */
 export interface PollPlan {
   readonly command?: string | undefined;
@@ -123,6 +79,11 @@ export interface PollPlan {
 
 /** The state of a polled process whose last poll showed none of its declared states. */
 export const UNKNOWN_STATE = 'unknown';
+
+/** Whether Docker's rules decide when its members are ready. A cluster file's own `states` take their place. */
+export function hasHealth({ command, states }: ProgramPlan): boolean {
+  return command?.image !== undefined && (command.image.compose !== undefined || !states);
+}
 
 export interface WorkloadPlan extends ClientDefaults {
   /** The name of a built-in model, or the absolute path of a script. */

@@ -54,7 +54,7 @@ export type Selector =
       /** The name is that of a terminal, and stands for the clients that run in it. */
       readonly isTerminal?: boolean;
     }
-  /** `name` is set for the hosts of a rack or a site. */
+  /** `name` is set for the hosts of a rack or a site, and for `each member`. */
   | { readonly kind: 'list'; readonly items: readonly Selector[]; readonly name?: string }
   | {
       readonly kind: 'role';
@@ -71,6 +71,9 @@ export type Selector =
     };
 
 type RoleSelector = Extract<Selector, { kind: 'role' }>;
+
+/** The hosts that have a role or, where a process is wanted, their daemons. */
+export const EACH_MEMBER = 'each member';
 
 /** Selector keywords. Hosts, handles and bound names cannot use them. */
 export const SELECTOR_KEYWORDS: readonly string[] = [
@@ -136,6 +139,10 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
   }
 
   const words = text.split(/\s+/);
+  if (words.join(' ') === EACH_MEMBER && context.cluster && !context.roles.has('member')) {
+    const members = context.cluster.hosts.filter(({ roles }) => roles.length > 0);
+    return { ...listOfHosts(members.map(({ name }) => name)), name: EACH_MEMBER };
+  }
   if (isLocation(words)) {
     const group = readLocation(words, node.at, context);
     return group && { ...listOfHosts(group.hosts), name: group.name };

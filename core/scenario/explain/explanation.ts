@@ -45,6 +45,14 @@ export interface ExplainedHost {
   readonly address: string;
   readonly roles: readonly { readonly role: string; readonly why: string }[];
   readonly files: readonly ExplainedFile[];
+  /** Set if the host is a container of a Compose project. */
+  readonly service?: ExplainedService;
+}
+
+export interface ExplainedService {
+  readonly name: string;
+  /** What the Compose file and the cluster file set. The rest comes from the image. */
+  readonly settings: readonly { readonly name: string; readonly value: string }[];
 }
 
 export interface ExplainedFile {

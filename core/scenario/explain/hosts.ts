@@ -7,6 +7,7 @@ import type { Span } from '../../plugin/values/source.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import { type KeyOrigin, WHOLE_FILE } from '../validate/origins.ts';
 import type { ExplainedFile, ExplainedHost, ExplainedKey } from './explanation.ts';
+import { explainService } from './services.ts';
 
 export function explainHosts(cluster: LoadedCluster): ExplainedHost[] {
   return cluster.model.hosts.map((host) => ({
@@ -14,6 +15,7 @@ export function explainHosts(cluster: LoadedCluster): ExplainedHost[] {
     address: host.address,
     roles: host.roles.map((role) => ({ role, why: explainPlacement(role, host, cluster) })),
     files: Object.values(host.conf).map((file) => explainFile(file, host, cluster)),
+    ...explainService(cluster.model, host.name),
   }));
 }
 

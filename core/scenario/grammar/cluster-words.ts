@@ -28,6 +28,23 @@ export const CLUSTER_KEYWORDS = {
     takes: 'path',
     example: 'source: ./etc',
   },
+  compose: {
+    about:
+      'A Compose file, a list of them, or their directory, which every command reads. Its services run as real processes',
+    takes: 'texts',
+    example: 'compose: ../compose.yaml',
+  },
+  services: {
+    about: 'With `compose`: what to add to each service, by its name. `removed` leaves one out',
+    takes: 'services',
+    example: 'services: { db: { volumes: [/var/lib/wal] }, mailhog: removed }',
+  },
+  'ready-within': {
+    about:
+      'With `compose`: how long each service has to become ready, unless the times of its healthcheck allow more',
+    takes: t.duration(),
+    example: 'ready-within: 5m',
+  },
   plugins: {
     about: 'The plugins to load: built-in names, npm packages, or paths that begin with `./`',
     takes: 'texts',
@@ -153,7 +170,7 @@ export const CLUSTER_KEYWORDS = {
   },
   settled: {
     about:
-      'Assumptions about `source` that you have verified, by the identifiers that `init` and `run -v` show. They no longer make a verdict unknown',
+      'Assumptions about `source` that you have verified, and keys of `compose` that do not matter, by the identifiers that `init` and `run -v` show. They no longer make a verdict unknown',
     takes: 'texts',
     example: 'settled: [leveldb-state-store]',
   },

@@ -23,6 +23,7 @@ export type ValueShape =
   | 'fault'
   | 'cluster'
   | 'programs'
+  | 'services'
   | 'hosts'
   | 'conf'
   | 'roles'

@@ -30,6 +30,7 @@ import {
   SYSTEMD_OPTIONS,
   UNKNOWN_OPTIONS,
 } from '../validate/sections.ts';
+import { SERVICE_OPTIONS } from '../validate/services.ts';
 import {
   asSentence,
   closedObject,
@@ -55,7 +56,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
       ),
       allOf: [
         ifThenElse(
-          { not: { anyOf: ['hosts', 'extends', 'source'].map(requiredKeySchema) } },
+          { not: { anyOf: ['hosts', 'extends', 'source', 'compose'].map(requiredKeySchema) } },
           requiredKeys(['hosts'], 'A cluster has hosts: `hosts: { m1: {}, m2: {} }`.'),
         ),
       ],
@@ -68,6 +69,14 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     programs: {
       type: 'object',
       additionalProperties: sectionSchema('programs.NAME', PROGRAM_OPTIONS),
+    },
+    services: {
+      type: 'object',
+      additionalProperties: {
+        ...sectionSchema('services.NAME', SERVICE_OPTIONS),
+        type: ['object', 'null', 'string'],
+        pattern: `^${REMOVED}$`,
+      },
     },
     hosts: hostsSchema(),
     host: {

@@ -67,6 +67,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const { plans, essentialKeys, wiredKeys } = planHosts(hosts, { ...source, ...release });
 
   checkOnlyStarted(root, readContext);
+  checkNeedsCompose(root, readContext);
   const accounts = readServiceAccounts(root, readContext);
   const absent = readAbsentPrograms(root, readContext);
   const planned = plans.map((host) => ({ ...host, ...release, ...accounts, ...absent }));
@@ -138,6 +139,15 @@ function completeRestartTimes(
 function checkOnlyStarted(root: MapNode, context: ReadContext): void {
   const node = entryOf(root, 'only-started')?.value;
   if (node) CLUSTER_KEYWORDS['only-started'].takes.read(node, context);
+}
+
+function checkNeedsCompose(root: MapNode, context: ReadContext): void {
+  if (entryOf(root, 'compose')) return;
+
+  for (const { key, keyAt } of root.entries) {
+    if (key === 'services' || key === 'ready-within')
+      report(context, 'language/needs', { key, other: '`compose`' }, keyAt);
+  }
 }
 
 function readServiceAccounts(root: MapNode, context: ReadContext): { hasServiceAccounts?: true } {

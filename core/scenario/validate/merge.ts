@@ -8,13 +8,20 @@ import { asList, entryOf } from './shape.ts';
 
 /** The sections whose keys are merged. The value of each key is replaced as a whole. */
 const SECTIONS = /^(network|disk|systemd|limits|startup|restart-times|software|stages)$/;
-const CONCATENATED_LISTS = ['plugins', 'without', 'accepted-releases', 'inherit-env', 'secrets'];
+const CONCATENATED_LISTS = [
+  'plugins',
+  'without',
+  'accepted-releases',
+  'inherit-env',
+  'secrets',
+  'settled',
+];
 
 export function mergeClusters(base: MapNode, override: MapNode): MapNode {
   return mergeMaps(base, override, (key, below, above) => {
     if (key === 'hosts') return mergeInner(toHostMap(below), toHostMap(above), mergeHosts);
     if (key === 'conf') return mergeConf(below, above);
-    if (key === 'programs') return mergeInner(below, above, mergePrograms);
+    if (key === 'programs' || key === 'services') return mergeInner(below, above, mergePrograms);
     if (CONCATENATED_LISTS.includes(key)) return concatLists(below, above);
     return SECTIONS.test(key) ? mergeInner(below, above, replace) : above;
   });

@@ -13,6 +13,7 @@ import {
 } from '../../plugin/values/problem.ts';
 import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
 import { plainContext, type ReadContext, type Type } from '../../plugin/values/type.ts';
+import type { ComposedImage } from '../compose.ts';
 import type { Sources } from '../load/sources.ts';
 import { mayBeIsolated } from './isolated-network.ts';
 import { readImage } from './program-image.ts';
@@ -53,6 +54,7 @@ export function readWithLaunchNames<T>(
 export function readCommand(
   program: MapNode,
   context: ProblemSink & { readonly sources: Sources; readonly cluster: MapNode },
+  composed: ComposedImage | undefined,
 ): CommandPlan | undefined {
   const texts = KEYS_WITH_PLACEHOLDERS.flatMap((key) => scalarsIn(entryOf(program, key)?.value));
   const polled = scalarsIn(entryOf(program, 'poll')?.value);
@@ -75,7 +77,7 @@ export function readCommand(
   if (imageNode) {
     const { at } = imageNode;
     const [line] = scalarsIn(entryOf(program, 'command')?.value);
-    const image = readImage(program, context);
+    const image = readImage(program, context, composed);
     return { line: line?.text ?? '', image, cwd: context.sources.directoryOf(at.file), files, at };
   }
 

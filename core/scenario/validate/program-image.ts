@@ -6,10 +6,11 @@ import type {
   ContainerSettings,
   ImagePlan,
   VolumePlan,
-} from '../../plugin/declarations/programs.ts';
+} from '../../plugin/declarations/containers.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { MapNode, ScalarNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
+import type { ComposedImage } from '../compose.ts';
 import { isImageName, savedImagePath } from '../image-references.ts';
 import type { Sources } from '../load/sources.ts';
 import { splitCommand } from './command-words.ts';
@@ -68,7 +69,11 @@ interface Context extends ProblemSink {
   readonly cluster: MapNode;
 }
 
-export function readImage(program: MapNode, context: Context): ImagePlan | undefined {
+export function readImage(
+  program: MapNode,
+  context: Context,
+  composed: ComposedImage | undefined,
+): ImagePlan | undefined {
   const [node] = textsUnder(program, 'image');
   if (!node) return undefined;
 
@@ -82,7 +87,7 @@ export function readImage(program: MapNode, context: Context): ImagePlan | undef
 
   const { sources } = context;
   const directory = sources.directoryOf(node.at.file);
-  const isName = isImageName(node.text, directory, sources.files);
+  const isName = composed !== undefined || isImageName(node.text, directory, sources.files);
   const path = isName
     ? resolve(directory, savedImagePath(node.text))
     : findSource('image', node, context);
@@ -99,6 +104,7 @@ export function readImage(program: MapNode, context: Context): ImagePlan | undef
     pollCommand: poll?.kind === 'map' ? readWords(poll, 'command', context) : undefined,
     hosts: Object.fromEntries(hosts),
     ...readSettings(program, context),
+    ...composed,
   };
 }
 

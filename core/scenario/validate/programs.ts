@@ -12,6 +12,7 @@ import { formatList, type ProblemSink, report } from '../../plugin/values/proble
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 import { plainContext } from '../../plugin/values/type.ts';
 import { t } from '../../plugin/values/types.ts';
+import type { ComposeCluster } from '../compose.ts';
 import type { Files } from '../load/files.ts';
 import type { Sources } from '../load/sources.ts';
 import { toHostMap } from './merge.ts';
@@ -100,7 +101,8 @@ export const PROGRAM_OPTIONS = {
     optional: true,
   }),
   'ready-within': t.duration({
-    about: 'how long its members have to become ready before the timeline; default: `60s`',
+    about:
+      'how long its members have to become ready before the timeline; default: `60s`, or `2m` for an image',
     positive: true,
     optional: true,
   }),
@@ -121,6 +123,7 @@ interface Context extends ProblemSink {
   /** The registry before the programs' roles are added. */
   readonly registry: Registry;
   readonly sources: Sources;
+  readonly composed?: ComposeCluster | undefined;
 }
 
 /** Whether a program is a real process. Such a cluster need not list the plugin that runs programs. */
@@ -174,7 +177,9 @@ function readProgram(
 
   const scriptNode = entryOf(value, 'script')?.value;
   const script = scriptNode && findScript(scriptNode, context);
-  const command = isReal ? readCommand(value, context) : undefined;
+  const command = isReal
+    ? readCommand(value, context, context.composed?.images.get(name))
+    : undefined;
 
   const hasScript = scriptNode !== undefined;
   const hasBothOrNeither = isReal === hasScript;
@@ -247,7 +252,8 @@ function rejectKeysThatNeedStates(program: MapNode, isReal: boolean, context: Co
   if (entriesUnder(program, 'states').length > 0) return;
 
   for (const { key, keyAt } of program.entries) {
-    const needsStates = key === 'formed-by' || (isReal && key === 'ready-within');
+    const isReadyAtOnce = isReal && !entryOf(program, 'image');
+    const needsStates = key === 'formed-by' || (isReadyAtOnce && key === 'ready-within');
     if (needsStates) report(context, 'language/needs', { key, other: '`states`' }, keyAt);
   }
 }

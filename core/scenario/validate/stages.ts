@@ -10,6 +10,7 @@ import { rootPluginOf } from '../../plugin/loading/reserved.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { collectInto, formatList, problem } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, Problem, Span } from '../../plugin/values/source.ts';
+import type { ComposeCluster } from '../compose.ts';
 import { toSourceNode } from '../load/plain.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
 import { pluginSpan } from '../plugin-span.ts';
@@ -49,6 +50,7 @@ export interface StagesSource {
   readonly written: StepSources;
   /** True if scenarios can only start `bare`. The plugins' setup steps, which are slow to compute, are then skipped. */
   readonly isBareOnly: boolean;
+  readonly composed?: ComposeCluster | undefined;
 }
 
 /** Returns all stages of a cluster. Invalid ones are reported and omitted. */
@@ -144,7 +146,7 @@ function builtInStages(source: StagesSource, problems: Problem[]): Stage[] {
 /** Collects the plugins' steps for a stage, in dependency order. */
 function pluginSteps(
   stage: 'formatted' | 'running',
-  { cluster, registry, written }: StagesSource,
+  { cluster, registry, written, composed }: StagesSource,
   problems: Problem[],
 ): Step[] {
   const scope = new Scope(cluster, registry, problems, { written });
@@ -157,8 +159,14 @@ function pluginSteps(
     const ownSteps = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
     if (ownSteps !== undefined && ownSteps !== null) return read(ownSteps);
 
-    const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
-    return defaults.flatMap(({ role, steps }) => withAwaitedRole(read(steps), role));
+    if (stage !== 'running') return [];
+
+    const ofCompose = composed && plugin.roleOf ? readSteps(composed.startSteps, scope) : [];
+    const defaults = defaultStartSteps(plugin, cluster);
+    return [
+      ...ofCompose,
+      ...defaults.flatMap(({ role, steps }) => withAwaitedRole(read(steps), role)),
+    ];
   });
 }
 

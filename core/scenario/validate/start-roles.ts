@@ -1,5 +1,6 @@
 /** The default steps that start roles, and the dependency order of plugins. */
 
+import { serviceOn } from '../../plugin/declarations/containers.ts';
 import type { PluginDefinition, RoleDefinition } from '../../plugin/declarations/define.ts';
 import { asAccount } from '../../plugin/service-accounts.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
@@ -57,11 +58,17 @@ export function defaultStartSteps(
   });
 }
 
-/** The nth step starts the nth process, on the hosts that list the role at least n times. */
+/**
+ * The nth step starts the nth process, on the hosts that list the role at least n times. The services of a Compose
+ * project have been started in their own order.
+ */
 function startSteps(name: string, role: RoleDefinition, cluster: ClusterModel): unknown[] {
+  const image = cluster.programs?.find((program) => program.name === name)?.command?.image;
+  const isUnstarted = (host: string) => !image || !serviceOn(image, host);
+
   const steps: unknown[] = [];
   for (let times = 1; ; times++) {
-    const hosts = hostsWith(name, times, cluster);
+    const hosts = hostsWith(name, times, cluster).filter(isUnstarted);
     if (hosts.length === 0) return steps;
     steps.push({ host: hosts, run: startCommand(name, role, cluster) });
   }

@@ -31,6 +31,8 @@ export interface Published {
    * Reports trace it to the event that the daemon observed last.
    */
   readonly defect?: string | null;
+  /** True while it waits for the answer to a healthcheck, without which it is not known to be ready. @internal */
+  readonly isBeingChecked?: boolean;
   /** For a task that exits with status 0 whatever its result: true until it has succeeded. */
   readonly isUnfinished?: boolean;
   /** The groups of other roles that it should work for, but has not joined. Those of other clusters do not count. */

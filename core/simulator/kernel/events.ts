@@ -39,6 +39,9 @@ interface HostEvents {
   };
   /** `code` is what `main` returned. `signal` is empty if there was none, and `POWER` after a power loss. */
   'process/exited': { program: string; code: Unchecked; signal: string };
+  /** Its restart policy has started a member again after this exit status, or has used up its retries. */
+  'process/restarted': { program: string; status: number };
+  'process/given-up': { program: string; status: number };
   'process/stopped': { program: string };
   'process/continued': { program: string };
   /** Its cause is the event that armed the timeout. An `ms` of 0 means no limit. */

@@ -10,8 +10,6 @@ const BACK_OFF = {
   docker: { firstUs: 100_000, minUs: 100_000, maxUs: 60_000_000, resetUs: 10_000_000 },
   kubernetes: { firstUs: 0, minUs: 10_000_000, maxUs: 300_000_000, resetUs: 600_000_000 },
 };
-/** SIGTERM stands for an operator who stops the container, which no policy undoes. A JVM then exits with 143. */
-const STOPS: readonly unknown[] = ['TERM', 143, 'POWER'];
 
 export function restartPolicyOf(
   policies: readonly RestartPolicy[] | undefined,
@@ -31,11 +29,15 @@ export class ContainerRestarts {
 
   constructor(private readonly policy: RestartPolicy) {}
 
-  /** Counts an end with this signal or exit code. Returns the time of the next start, if there is one. */
-  nextStartUs(exit: unknown, nowUs: number): number | undefined {
-    const { runtime, restart, retries = Number.POSITIVE_INFINITY } = this.policy;
-    const isDone = exit === 0 && restart === 'on-failure';
-    if (isDone || STOPS.includes(exit) || this.count >= retries) return undefined;
+  /** Whether the policy starts the container again after an end with this signal or exit code. */
+  covers(exit: unknown): boolean {
+    const { restart, retries = Number.POSITIVE_INFINITY } = this.policy;
+    return this.count < retries && (exit !== 0 || restart === 'always');
+  }
+
+  /** Counts an end that it covers. Returns the time of the next start. */
+  nextStartUs(nowUs: number): number {
+    const { runtime } = this.policy;
     const { firstUs, minUs, maxUs, resetUs } = BACK_OFF[runtime];
     const wasStable = nowUs - this.startedAtUs >= resetUs;
     this.count++;

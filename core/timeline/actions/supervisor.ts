@@ -19,6 +19,7 @@ import type { Members } from '../view/members.ts';
 import type { ViewSources } from '../view/step-view.ts';
 import { type Commands, PATIENCE_US, type TypedCommand, untilExitOrPrompt } from './commands.ts';
 import { ContainerRestarts, restartPolicyOf } from './container-restarts.ts';
+import { MemberRestarts } from './member-restarts.ts';
 import type { Shutdowns } from './shutdowns.ts';
 import { hasUnit } from './systemd-units.ts';
 
@@ -29,6 +30,9 @@ const UNIT_CONTROLLED = 'linux/unit-controlled';
 const START_DELAY_US = 50_000;
 /** The signals and exit codes that systemd does not count as a failure; 143 is a JVM after SIGTERM. */
 const CLEAN_EXITS: readonly unknown[] = ['TERM', 'INT', 'HUP', 0, 143];
+
+/** SIGTERM stands for an operator who stops the container, which no policy undoes. A JVM then exits with 143. */
+const CONTAINER_STOPS: readonly unknown[] = ['TERM', 143, 'POWER'];
 
 /** The start command that has not ended in time, if there is one. */
 export type HungStart = TypedCommand | undefined;
@@ -75,6 +79,7 @@ export class Supervisor implements RunObserver {
   /** Whether daemons that exit are restarted by the rule `AFTER_HEALING`. Set by `keepRunning`. */
   private isHealing = false;
   private systemd: Systemd | undefined;
+  readonly memberRestarts: MemberRestarts;
 
   constructor(
     private readonly context: RunContext & {
@@ -82,7 +87,13 @@ export class Supervisor implements RunObserver {
       readonly shutdowns: Shutdowns;
       readonly viewSources: ViewSources;
     },
-  ) {}
+  ) {
+    this.memberRestarts = new MemberRestarts(context, {
+      isStoppedOnPurpose: (host, role) =>
+        this.stoppedUnits.has(daemonKey(host, role)) || context.shutdowns.isGoingDown(host.name),
+      startAt: (...start) => this.startAt(...start),
+    });
+  }
 
   /** Starts supervising. Called once the cluster has started, so that nothing is restarted during the setup. */
   begin(): void {
@@ -203,6 +214,7 @@ export class Supervisor implements RunObserver {
     const role = record.data.program;
     if (!host || !this.members.installedOn(host).includes(role)) return;
     if (this.context.shutdowns.isGoingDown(host.name)) return;
+    if (this.memberRestarts.hasPolicy(host.name, role)) return;
 
     this.restartContainer(host, role, record);
     const rule = this.ruleFor(host, role, record);
@@ -238,8 +250,9 @@ export class Supervisor implements RunObserver {
       daemonKey(host, role),
       () => new ContainerRestarts(policy),
     );
-    const atUs = restarts.nextStartUs(data.signal || data.code, timeline.now);
-    if (atUs !== undefined) this.startAt(atUs, host, role);
+    const exit = data.signal || data.code;
+    if (restarts.covers(exit) && !CONTAINER_STOPS.includes(exit))
+      this.startAt(restarts.nextStartUs(timeline.now), host, role);
   }
 
   /**

@@ -131,6 +131,7 @@ function healFault(
   // A fault that has not fired has nothing to undo, unless it has a trigger at a call, which must be removed.
   if (handle.beganAt !== undefined || step.armed?.isAtCall) end();
   context.effects.ended(id);
+  for (const observer of context.observers) observer.onHeal?.();
   timeline.changed();
 }
 

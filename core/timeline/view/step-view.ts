@@ -29,7 +29,12 @@ import { matchValue } from '../../plugin/matchers/match.ts';
 import type { Matcher } from '../../plugin/matchers/matcher.ts';
 import type { Measurement } from '../../plugin/matchers/measurement.ts';
 import type { RoleGroup } from '../../plugin/matchers/observed.ts';
-import { describeSelector, mayIncludeDead, type Selector } from '../../plugin/matchers/selector.ts';
+import {
+  describeSelector,
+  EACH_MEMBER,
+  mayIncludeDead,
+  type Selector,
+} from '../../plugin/matchers/selector.ts';
 import { combineVerdicts } from '../../plugin/matchers/verdict.ts';
 import type { RunningSystem } from '../../plugin/matchers/world.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
@@ -500,6 +505,8 @@ export class StepView implements CheckWorld, SelectorContext {
       );
     }
     if (process.kind === 'bound' && process.isTerminal) return this.clientsIn(process.name, hosts);
+    if (process.kind === 'list' && process.name === EACH_MEMBER)
+      return this.daemonsAmong(hosts ?? this.hosts(process));
 
     // The processes of a workload are not a part of the view.
     this.tracker.untracked();
@@ -512,6 +519,16 @@ export class StepView implements CheckWorld, SelectorContext {
       ? msg`[has-ended] has ended`
       : msg`[names-no-process] names no process; write a role under \`process\`, and hosts under \`host\``;
     throw new SelectionError(concat`\`${describeSelector(process)}\` ${why}`);
+  }
+
+  private daemonsAmong(hosts: readonly string[]): readonly ProcessView[] {
+    const plans = this.cluster.hosts.filter(({ name }) => hosts.includes(name));
+    const daemons = plans.flatMap(({ name, roles }) =>
+      unique(roles).flatMap((role) => this.processesOn(name, role)),
+    );
+    if (daemons.length > 0) return daemons;
+
+    throw new SelectionError(msg`[no-daemon-on] no daemon is running on ${hosts.join(', ')}`);
   }
 
   /** A daemon that was started from the terminal is no client. */

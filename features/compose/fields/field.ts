@@ -98,15 +98,6 @@ export class ComposeField {
     });
   }
 
-  /** The same field, with other values for its variables. */
-  withLookup(wrap: (lookup: VariableLookup) => VariableLookup): ComposeField {
-    const definitions = this.definitions.map(({ value, scope }) => ({
-      value,
-      scope: { ...scope, lookup: wrap(scope.lookup) },
-    }));
-    return new ComposeField(this.log, definitions);
-  }
-
   get scope(): ComposeScope {
     return this.definitions.at(-1)!.scope;
   }

@@ -1,6 +1,7 @@
 /** A project of Docker Compose as `docker compose config` shows it: included, extended, merged and interpolated. */
 
 import { basename, dirname, resolve } from 'node:path';
+import type { ComposeVariable } from '../../../core/scenario/cluster-model.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { DocumentNode } from '../../source-files/document.ts';
 import type { ImportInput } from '../../source-files/input.ts';
@@ -26,15 +27,21 @@ export class ComposeModel implements VariableLog {
   /** The files of variables that it reads. */
   readonly envFiles = new Set<string>();
   readonly unset = new Set<string>();
+  /** The variables that have been read from `.env` or from the shell. */
+  readonly usedVariables = new Map<string, ComposeVariable>();
   isMuted = false;
   /** True if a missing file may define more services. */
   isIncomplete = false;
 
-  /** @param workingDirectory the working directory of `docker compose` */
+  /**
+   * @param workingDirectory the working directory of `docker compose`
+   * @param shell its environment, which overrides `.env`
+   */
   constructor(
     readonly input: ImportInput,
     files: readonly string[],
     workingDirectory: string,
+    readonly shell: NodeJS.ProcessEnv,
   ) {
     const directory = dirname(files[0]!);
     const outer = this.#environment(directory, workingDirectory);
@@ -53,13 +60,20 @@ export class ComposeModel implements VariableLog {
     }
   }
 
-  /** Ignores the environment of this process, so that the same files give the same cluster everywhere. */
   #environment(directory: string, workingDirectory: string): VariableLookup {
-    const shell: VariableLookup = (name) => (name === 'PWD' ? workingDirectory : undefined);
+    const shell: VariableLookup = (name) =>
+      name === 'PWD' ? workingDirectory : this.#inShell(name);
     return this.#withEnvFiles(shell, [
       resolve(directory, '.env'),
       resolve(workingDirectory, '.env'),
     ]);
+  }
+
+  #inShell(name: string): string | undefined {
+    const value = Object.hasOwn(this.shell, name) ? this.shell[name] : undefined;
+    if (value !== undefined && name !== 'HOME')
+      this.usedVariables.set(`${name}=${value}`, { name, value, isFromShell: true });
+    return value;
   }
 
   #projectName(files: readonly string[], scope: ComposeScope): string {
@@ -77,7 +91,14 @@ export class ComposeModel implements VariableLog {
 
   #withEnvFiles(outer: VariableLookup, paths: readonly string[]): VariableLookup {
     const values = new Map<string, string>();
-    const lookup: VariableLookup = (name) => outer(name) ?? values.get(name);
+    const inFiles: VariableLookup = (name) => {
+      const value = values.get(name);
+      if (value !== undefined)
+        this.usedVariables.set(`${name}=${value}`, { name, value, isFromShell: false });
+      return value;
+    };
+    const lookup: VariableLookup = (name) => outer(name) ?? inFiles(name);
+
     for (const path of new Set(paths)) {
       this.envFiles.add(path);
       for (const [name, { value }] of readEnvFile(this.input, path, outer, { earlier: values }))

@@ -1,12 +1,14 @@
 /** `healthcheck`, with Docker's defaults. */
 
+import {
+  HEALTHCHECK_DEFAULTS,
+  type HealthcheckPlan,
+} from '../../../core/plugin/declarations/containers.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import type { ComposeField } from '../fields/field.ts';
 import { millisOf } from './duration.ts';
 
 export const TEST_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
-
-const DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3 };
 
 export class Healthcheck {
   readonly #check: ComposeField;
@@ -30,18 +32,20 @@ export class Healthcheck {
   }
 
   get intervalMs(): number {
-    return millisOf(this.#check.get('interval')) || DEFAULTS.intervalMs;
+    return millisOf(this.#check.get('interval')) || HEALTHCHECK_DEFAULTS.intervalMs;
   }
 
-  get timeoutMs(): number {
-    return millisOf(this.#check.get('timeout')) || DEFAULTS.timeoutMs;
-  }
-
-  get retries(): number {
-    return Number(this.#check.get('retries').text) || DEFAULTS.retries;
-  }
-
-  get startPeriodMs(): number {
-    return millisOf(this.#check.get('start_period')) ?? 0;
+  /** What the service sets. Docker takes the rest from the image, and a zero for no value. */
+  get settings(): Partial<HealthcheckPlan> {
+    const test = this.isDisabled ? ['NONE'] : this.test;
+    const numbers = {
+      intervalMs: millisOf(this.#check.get('interval')),
+      timeoutMs: millisOf(this.#check.get('timeout')),
+      startPeriodMs: millisOf(this.#check.get('start_period')),
+      startIntervalMs: millisOf(this.#check.get('start_interval')),
+      retries: Number(this.#check.get('retries').text),
+    };
+    const set = Object.entries(numbers).filter(([, value]) => value);
+    return { ...(test.length > 0 && { test }), ...Object.fromEntries(set) };
   }
 }

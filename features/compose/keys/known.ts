@@ -6,6 +6,7 @@ import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import type { ImportInput } from '../../source-files/input.ts';
 import type { ComposeField } from '../fields/field.ts';
+import { DURATION } from './duration.ts';
 
 // biome-ignore format: a table
 const SERVICE_KEYS = [
@@ -24,13 +25,15 @@ const SERVICE_KEYS = [
   'pids_limit', 'platform', 'ports', 'pre_stop', 'privileged', 'pull_policy',
   'pull_refresh_after', 'read_only', 'runtime', 'security_opt', 'shm_size', 'stdin_open',
   'stop_grace_period', 'stop_signal', 'storage_opt', 'sysctls', 'tty', 'ulimits',
-  'use_api_socket', 'user', 'userns_mode', 'volume_driver', 'working_dir',
+  'use_api_socket', 'user', 'userns_mode', 'volume_driver', 'working_dir', 'models',
+  'provider', 'umask', 'uts',
 ] as const;
 
 export type ServiceKey = (typeof SERVICE_KEYS)[number];
 
 // biome-ignore format: a table
 const HEALTHCHECK_KEYS = ['test', 'interval', 'timeout', 'retries', 'start_period', 'start_interval', 'disable'];
+const RESTARTS = ['no', 'always', 'on-failure', 'unless-stopped'];
 const BALANCED_QUOTES = /^(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^"'\\])*$/s;
 
 /** A key as it stands in a file, whatever its value. */
@@ -58,8 +61,12 @@ export class WrittenKey {
     return this.name.startsWith('x-');
   }
 
+  /** Whether it says no more than its absence would. */
   get isTurnedOff(): boolean {
-    return ['no', 'false'].includes(this.#value.text ?? '');
+    const { text, items, entries } = this.#value;
+    return text === undefined
+      ? items.length + entries.length === 0
+      : ['', 'no', 'false'].includes(text);
   }
 }
 
@@ -81,6 +88,18 @@ export function reportInvalidValues(service: ComposeField, input: ImportInput): 
     const hint = didYouMean(name, HEALTHCHECK_KEYS);
     input.report('import/unknown-field', { field: `healthcheck.${name}` }, at, hint);
   }
+
+  const durations = ['interval', 'timeout', 'start_period', 'start_interval'].map((key) =>
+    service.get('healthcheck', key),
+  );
+  for (const duration of [...durations, service.get('stop_grace_period')]) {
+    if (duration.exists && !DURATION.test(duration.text ?? ''))
+      reportBadValue(input, 'a duration such as `1m30s`', duration.at());
+  }
+
+  const restart = service.get('restart');
+  if (restart.text)
+    checkChoice(input, restart.text.replace(/(?<=^on-failure):\d+$/, ''), RESTARTS, restart.at());
 
   for (const count of [service.get('scale'), service.get('deploy', 'replicas')]) {
     if (count.exists && !/^\d+$/.test(count.text ?? ''))

@@ -1,14 +1,18 @@
 /** What a service mounts: `volumes`, `volumes_from`, `tmpfs`, `configs` and `secrets`. */
 
+import { homedir } from 'node:os';
 import { join, posix, resolve } from 'node:path';
-import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { compact, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import type { EditedFiles } from '../../source-files/document.ts';
 import type { ComposeField } from '../fields/field.ts';
+import { bytesOf, isTrue, modeOf } from './scalars.ts';
 
 /** One of the parts of `SOURCE:TARGET:MODE`. The first may begin with a Windows drive letter and its colon. */
 const VOLUME_PART = /(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g;
 const HOST_PATH = /^([./~]|.:)/;
+
+const DEFAULT_GRANT_MODE = 0o444;
 
 export const GRANT_KINDS = ['configs', 'secrets'] as const;
 
@@ -48,28 +52,72 @@ export class Volume {
   }
 
   get isReadOnly(): boolean {
+    return this.#modes.includes('ro') || isTrue(this.#item.get('read_only'));
+  }
+
+  /** Such as `bind`, `volume` or `image`. Undefined in the short syntax. */
+  get type(): string | undefined {
+    return this.#item.get('type').text;
+  }
+
+  /** The name that Docker gives a named volume, which several keys may share. */
+  get volumeName(): string | undefined {
+    if (!this.source || this.boundPath !== undefined) return undefined;
+    return this.#declared.get('name').text ?? this.source;
+  }
+
+  /** Whether the project's `volumes` has its name. */
+  get isDeclared(): boolean {
+    return this.#declared.definitions.length > 0;
+  }
+
+  /** Whether a named volume stays empty although the image has files at its target. */
+  get isNotCopied(): boolean {
+    return this.#modes.includes('nocopy') || isTrue(this.#item.get('volume', 'nocopy'));
+  }
+
+  get subpath(): string {
+    return this.#item.get('volume', 'subpath').text ?? '';
+  }
+
+  /** Whether Docker creates a bound directory that is missing. */
+  get createsSource(): boolean {
+    return this.shortForm !== undefined || isTrue(this.#item.get('bind', 'create_host_path'));
+  }
+
+  /** For `type: tmpfs`, as the options of `mount`. */
+  get tmpfsOptions(): string[] {
+    const [size, mode] = [
+      bytesOf(this.#item.get('tmpfs', 'size')),
+      modeOf(this.#item.get('tmpfs', 'mode')),
+    ];
+    return compact([size && `size=${size}`, mode && `mode=${mode.toString(8)}`]);
+  }
+
+  get #modes(): string[] {
     const [, , modes = ''] = this.shortForm?.match(VOLUME_PART) ?? [];
-    return modes.split(',').includes('ro') || this.#item.get('read_only').text === 'true';
+    return modes.split(',');
   }
 
   /** Whether a named volume may have data that the project has not written. */
   get isManagedElsewhere(): boolean {
     const declared = this.#declared;
+    const external = declared.get('external');
+    const hasOtherDriver = (declared.get('driver').text ?? 'local') !== 'local';
     return (
-      declared.get('driver_opts').exists || (declared.get('external').text ?? 'false') !== 'false'
+      declared.get('driver_opts').exists || hasOtherDriver || external.isMap || isTrue(external)
     );
   }
 
   #findBoundPath(source: string): string | undefined {
     const item = this.#item;
     const isBind = item.isMap ? item.get('type').text === 'bind' : HOST_PATH.test(source);
-    if (isBind) return resolve(item.scope.directory, source.replaceAll('\\', '/'));
+    if (isBind) return resolve(item.scope.directory, withHome(source).replaceAll('\\', '/'));
 
     const options = this.#declared.get('driver_opts');
     if (!options.get('o').text?.includes('bind') || !options.get('device').exists) return undefined;
 
-    const subpath = item.get('volume', 'subpath').text ?? '';
-    return join(options.get('device').path, subpath);
+    return join(options.get('device').path, this.subpath);
   }
 }
 
@@ -121,7 +169,20 @@ export class Grant {
 
   get file(): { readonly path: string; readonly written: string; readonly at: Span } | undefined {
     const file = this.#declared.get('file');
-    return file.exists ? { path: file.path, written: file.text ?? '', at: file.at() } : undefined;
+    if (!file.exists) return undefined;
+
+    const written = file.text ?? '';
+    return { path: resolve(file.scope.directory, withHome(written)), written, at: file.at() };
+  }
+
+  /** Compose applies these only to a file that it writes itself. */
+  get attributes(): { readonly uid: number; readonly gid: number; readonly mode: number } {
+    const idOf = (key: string) => Number(this.#item.get(key).text ?? 0);
+    return {
+      uid: idOf('uid'),
+      gid: idOf('gid'),
+      mode: modeOf(this.#item.get('mode')) ?? DEFAULT_GRANT_MODE,
+    };
   }
 
   get inlineContent(): InlineContent | undefined {
@@ -155,8 +216,15 @@ export function readVolumesFrom(service: ComposeField): { name: string; at: Span
   });
 }
 
-export function readTmpfs(service: ComposeField): string[] {
-  return service.get('tmpfs').texts.map((text) => text.split(':')[0]!);
+export function readTmpfs(service: ComposeField): { target: string; options: string[] }[] {
+  return service.get('tmpfs').texts.map((text) => {
+    const [target = '', options] = text.split(/:(.*)/);
+    return { target, options: options ? options.split(',') : [] };
+  });
+}
+
+function withHome(path: string): string {
+  return path.replace(/^~(?=\/|$)/, () => homedir());
 }
 
 /** A later mount, such as that of an override file, replaces one at the same path. */

@@ -5,6 +5,7 @@ import type { Span } from '../../../core/plugin/values/source.ts';
 import type { ComposeField } from '../fields/field.ts';
 import type { ComposeModel } from '../fields/model.ts';
 import { keysOf, type WrittenKey } from './known.ts';
+import { isTrue } from './scalars.ts';
 
 export interface NetworkMode {
   /** As it is written, such as `host` or `service:db`. */
@@ -13,6 +14,23 @@ export interface NetworkMode {
   readonly owner: string | undefined;
   readonly at: Span;
 }
+
+export interface NetworkAttachment {
+  /** Under the project's `networks`. */
+  readonly key: string;
+  /** In Docker, where several keys may share it. */
+  readonly name: string;
+  readonly isDeclared: boolean;
+  readonly aliases: readonly string[];
+  readonly address: string | undefined;
+  /** Such as `172.28.0.0/16`. */
+  readonly subnet: string | undefined;
+  /** The keys of its declaration that make it more than a bridge with IPv4. */
+  readonly specialKeys: readonly WrittenKey[];
+}
+
+const HOST_SIDE_OPTION = /^com\.docker\.network\.bridge\.(name|host_binding_ipv4)$/;
+const ORDINARY_KEYS = ['attachable', 'external', 'internal', 'ipam', 'labels'];
 
 export class ServiceNetworks {
   readonly #serviceName: string;
@@ -32,12 +50,42 @@ export class ServiceNetworks {
     return keys.length > 0 ? keys : ['default'];
   }
 
+  get attachments(): NetworkAttachment[] {
+    return unique(this.attached).map((key) => {
+      const declared = this.#model.root.get('networks', key);
+      const own = this.#service.get('networks', key);
+      const subnets = declared
+        .get('ipam', 'config')
+        .items.flatMap((pool) => pool.get('subnet').text ?? []);
+      return {
+        key,
+        name: this.#nameOf(key),
+        isDeclared: key === 'default' || declared.definitions.length > 0,
+        aliases: own.get('aliases').texts,
+        address: own.get('ipv4_address').text || undefined,
+        subnet: subnets.find((subnet) => !subnet.includes(':')),
+        specialKeys: keysOf(declared, `networks.${key}.`).filter(
+          (_, at) => !isOrdinary(...declared.entries[at]!),
+        ),
+      };
+    });
+  }
+
   /** The same networks by their names in Docker, which several keys may share. */
   get attachedNames(): string[] {
-    return this.attached.map((key) => {
-      const network = this.#model.root.get('networks', key);
-      return network.get('name').text ?? network.get('external', 'name').text ?? key;
+    return this.attached.map((key) => this.#nameOf(key));
+  }
+
+  /** The names that only this service has for others. */
+  get links(): { service: string; alias: string }[] {
+    return this.#service.get('links').texts.map((link) => {
+      const [service = '', alias = service] = link.split(':');
+      return { service, alias };
     });
+  }
+
+  get domain(): string | undefined {
+    return this.#service.get('domainname').text;
   }
 
   /** What the service sets for each of its networks, such as `aliases`. */
@@ -78,20 +126,41 @@ export class ServiceNetworks {
     return this.#attachments.flatMap((network) => network.get('ipv4_address').text || [])[0];
   }
 
-  /** The lines that `extra_hosts` adds to `/etc/hosts`. */
+  /** The lines that `extra_hosts` adds to `/etc/hosts`, with an IPv4 address. */
   get extraHosts(): { name: string; address: string }[] {
+    return this.allExtraHosts.filter(({ address }) => /^[\d.]+$/.test(address));
+  }
+
+  /** Also those with an IPv6 address, or with `host-gateway`. */
+  get allExtraHosts(): { name: string; address: string }[] {
     const field = this.#service.get('extra_hosts');
     const lines = [
       ...field.texts,
       ...field.entries.flatMap(([name, { texts }]) => texts.map((text) => `${name}=${text}`)),
     ];
     return lines.flatMap((line) => {
-      const [, name, address] = /^([^=:]+)[=:]\s*([\d.]+)$/.exec(line.trim()) ?? [];
+      const [, name, address] = /^([^=:]+)[=:]\s*\[?([^\s\]]+)\]?$/.exec(line.trim()) ?? [];
       return name && address ? [{ name, address }] : [];
     });
+  }
+
+  #nameOf(key: string): string {
+    const network = this.#model.root.get('networks', key);
+    return network.get('name').text ?? network.get('external', 'name').text ?? key;
   }
 
   get #attachments(): ComposeField[] {
     return this.#service.get('networks').entries.map(([, network]) => network);
   }
+}
+
+/** Whether a key of a network's declaration leaves it a bridge with IPv4. */
+function isOrdinary(key: string, value: ComposeField): boolean {
+  if (key === 'name') return !['host', 'none', 'bridge'].includes(value.text ?? '');
+  if (key === 'driver') return ['bridge', 'overlay'].includes(value.text ?? 'bridge');
+  if (key === 'enable_ipv4' || key === 'enable_ipv6')
+    return isTrue(value) === (key === 'enable_ipv4');
+  if (key === 'driver_opts')
+    return value.entries.every(([option]) => HOST_SIDE_OPTION.test(option));
+  return ORDINARY_KEYS.includes(key) || key.startsWith('x-');
 }

@@ -1,9 +1,8 @@
 /** `restart`, `deploy.restart_policy` and `stop_grace_period`. */
 
+import { DEFAULT_STOP_GRACE_MS } from '../../../core/plugin/declarations/containers.ts';
 import type { ComposeField } from '../fields/field.ts';
 import { millisOf } from './duration.ts';
-
-const DEFAULT_GRACE_MS = 10_000;
 
 export interface RestartPolicy {
   readonly when: 'always' | 'on-failure';
@@ -28,5 +27,5 @@ export function readRestartPolicy(service: ComposeField): RestartPolicy | undefi
 }
 
 export function readStopGraceMs(service: ComposeField): number {
-  return millisOf(service.get('stop_grace_period')) ?? DEFAULT_GRACE_MS;
+  return millisOf(service.get('stop_grace_period')) ?? DEFAULT_STOP_GRACE_MS;
 }

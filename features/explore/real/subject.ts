@@ -1,11 +1,13 @@
 /** Adapts the rules and checks of storms to real processes, which run in wall-clock time. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { isWaivedEverywhere } from '../../../core/rules/waiver.ts';
-import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { ClusterModel, ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
-import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { commandPrograms, imagePrograms } from '../../../core/scenario/real-members.ts';
 import { SETUP_PREFIX } from '../../../core/scenario/step-path.ts';
+import { restartPolicyOf } from '../../../core/timeline/actions/container-restarts.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
 import { memberExited } from '../../services/rules/member-exited.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
@@ -15,7 +17,7 @@ import type { Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import type { StormOutput } from './runner.ts';
 
-const CRASH_CAUSE = 'never-event-node-crashed';
+const CRASH_CAUSES = ['never-event-node-crashed', 'never-event-process-given-up'];
 const LATE_READS =
   'The final reads come once in each storm, so damage that a later fault repairs can go unnoticed.';
 const RECOVERY = { minSeconds: 60, failovers: 5 };
@@ -26,8 +28,8 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
   // would end the storm before its history is checked.
   const mayCrash =
     isWaivedEverywhere(model, memberExited.code) ||
-    nemesis.accept.some(({ cause }) => cause === CRASH_CAUSE);
-  const never = mayCrash ? head.never : [head.never ?? [], { event: 'node/crashed' }].flat();
+    nemesis.accept.some(({ cause }) => CRASH_CAUSES.includes(cause));
+  const never = mayCrash ? head.never : [head.never ?? [], crashChecks(cluster)].flat();
   const leftOut = (nemesis.kinds ?? [])
     .filter((kind) => !generator.kinds.includes(kind) && !nemesis.except?.includes(kind))
     .map((kind) =>
@@ -59,6 +61,23 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
     causes: [],
     notes: [...notes, diagnostic('explore/real-faults', {}, `${text} ${LATE_READS}`), ...leftOut],
   };
+}
+
+/** A restart policy makes up for a crash, until it gives up. */
+function crashChecks(cluster: ClusterModel): Plain[] {
+  const isRestarted = ({ name, roles }: HostPlan) =>
+    imagePrograms(cluster).some(
+      (program) =>
+        roles.includes(program.name) &&
+        restartPolicyOf(cluster.restartPolicies, name, program.name),
+    );
+  const others = cluster.hosts.filter((host) => !isRestarted(host)).map(({ name }) => name);
+  if (others.length === cluster.hosts.length) return [{ event: 'node/crashed' }];
+
+  return [
+    ...(others.length > 0 ? [{ event: 'node/crashed', host: others }] : []),
+    { event: 'process/given-up' },
+  ];
 }
 
 function describeMissingFaults({ cluster, generator }: ScenarioUnderTest): string {

@@ -67,10 +67,15 @@ export class IsolatedDisks {
     cluster: DiskLayout,
     seed: number,
     spawnAsRoot: RootSpawner,
-    { hasQuickSetup = false } = {},
+    { hasQuickSetup = false, hasSeveralUsers = false } = {},
   ): Promise<IsolatedDisks> {
     const directory = realpathSync(createTempDirectory('disk').path);
-    const disks = new IsolatedDisks(directory, cluster, { seed, hasQuickSetup }, spawnAsRoot);
+    const disks = new IsolatedDisks(
+      directory,
+      cluster,
+      { seed, hasQuickSetup, hasSeveralUsers },
+      spawnAsRoot,
+    );
     const ready = new Promise<undefined>((resolve) => {
       disks.onReady = () => resolve(undefined);
     });
@@ -84,7 +89,7 @@ export class IsolatedDisks {
   private constructor(
     private readonly directory: string,
     { disk, hosts }: DiskLayout,
-    options: Pick<ServerSettings, 'seed' | 'hasQuickSetup'>,
+    options: Pick<ServerSettings, 'seed' | 'hasQuickSetup' | 'hasSeveralUsers'>,
     spawnAsRoot: RootSpawner,
   ) {
     this.hosts = hosts.map(({ name }) => name);

@@ -23,6 +23,7 @@ export interface ServerSettings {
   readonly disk: DiskSettings;
   /** Whether an fsync takes no time until the first action, which is normally the `settle` before the timeline. */
   readonly hasQuickSetup: boolean;
+  readonly hasSeveralUsers: boolean;
   /** An empty directory for the contents of all files. */
   readonly store: string;
   readonly mounts: readonly { readonly host: string; readonly mountPoint: string }[];

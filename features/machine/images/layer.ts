@@ -10,7 +10,7 @@ const HEADERS_FILE = 'headers.json';
 /** Without the setuid and setgid bits, which would stand for the user who runs Quorate. */
 const KEPT_MODE_BITS = 0o1777;
 /** The one owner must be able to read everything, and to remove the cache. */
-const OWNER_MODE = { file: 0o600, directory: 0o700 };
+const OWNER_MODE = { file: 0o400, directory: 0o700 };
 
 export interface LayerEntry {
   readonly header: Omit<TarHeader, 'mtime'>;

@@ -10,7 +10,7 @@ import { digestOfFile } from './tar-file.ts';
 
 /** The architectures that Go names differently from Node. */
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', ppc64: 'ppc64le' };
-const THIS_PLATFORM = `linux/${ARCHITECTURES[process.arch] ?? process.arch}`;
+export const THIS_PLATFORM = `linux/${ARCHITECTURES[process.arch] ?? process.arch}`;
 /** BuildKit lists an image's attestations as if they were images for this platform. */
 const ATTESTATION_PLATFORM = 'unknown/unknown';
 /** A blob is named after its digest, as are the configuration and the layers in some archives of the older format. */
@@ -30,6 +30,17 @@ export interface ImageConfig {
   readonly WorkingDir?: string;
   readonly StopSignal?: string;
   readonly Volumes?: Readonly<Record<string, unknown>> | null;
+  readonly ExposedPorts?: Readonly<Record<string, unknown>> | null;
+  /** Docker's extensions. The times are in nanoseconds, and zero means the default. */
+  readonly Shell?: readonly string[] | null;
+  readonly Healthcheck?: {
+    readonly Test?: readonly string[] | null;
+    readonly Interval?: number;
+    readonly Timeout?: number;
+    readonly StartPeriod?: number;
+    readonly StartInterval?: number;
+    readonly Retries?: number;
+  } | null;
 }
 
 export interface Manifest {
@@ -193,10 +204,13 @@ async function readListed(
 
 function isWellFormed(config: ImageConfig): boolean {
   const { Entrypoint, Cmd, Env, User, WorkingDir, StopSignal, Volumes } = config;
+  const { ExposedPorts, Shell, Healthcheck } = config;
+  const { Test, Interval, Timeout, StartPeriod, StartInterval, Retries } = Healthcheck ?? {};
   return (
-    [config, Volumes ?? {}].every(isRecord) &&
-    [Entrypoint, Cmd, Env].every((list) => isTextList(list ?? [])) &&
-    isTextList([User, WorkingDir, StopSignal].map((text) => text ?? ''))
+    [config, Volumes ?? {}, ExposedPorts ?? {}, Healthcheck ?? {}].every(isRecord) &&
+    [Entrypoint, Cmd, Env, Shell, Test].every((list) => isTextList(list ?? [])) &&
+    isTextList([User, WorkingDir, StopSignal].map((text) => text ?? '')) &&
+    [Interval, Timeout, StartPeriod, StartInterval, Retries].every((n) => Number.isInteger(n ?? 0))
   );
 }
 

@@ -20,7 +20,7 @@ import { basename, dirname, join } from 'node:path';
 import { describeFileError } from '../../../core/base/errors/file-reason.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
-import type { ImagePlan } from '../../../core/plugin/declarations/programs.ts';
+import type { ImagePlan } from '../../../core/plugin/declarations/containers.ts';
 import { sh } from '../../../core/plugin/values/shell-words.ts';
 import { cacheDirectory, withDraft } from '../tools/cache.ts';
 import { type Archive, openArchive } from './archive.ts';
@@ -29,16 +29,18 @@ import { ensureIntact, isIntact } from './cache-entry.ts';
 import { type EngineImage, findInEngine, saveFromEngine } from './engines.ts';
 import { extractLayer, readLayer } from './layer.ts';
 import { findVerified, type ImageConfig, type Manifest, readManifest } from './manifest.ts';
-import { type Owner, Unpacker } from './unpack.ts';
+import { type Attributes, Unpacker } from './unpack.ts';
 
 const ROOT = 'root';
 const FACTS_FILE = 'image.json';
+/** Part of each entry's name, so that one with other content is never used. */
+const CACHE_FORMAT = 2;
 
 export interface Image {
   readonly id: string;
   readonly config: ImageConfig;
-  /** By path: the directories that do not belong to root in the image. */
-  readonly owners: Readonly<Record<string, Owner>>;
+  /** By path, parents first: the files that do not belong to root, or whose mode differs from that under `root`. */
+  readonly attributes: Readonly<Record<string, Attributes>>;
   /** The directory with its files. */
   readonly root: string;
 }
@@ -60,7 +62,7 @@ export async function loadImage(source: ImageSource, options: LoadOptions = {}):
   if (!inEngine && !existsSync(path)) throw missingImageError(source);
 
   try {
-    const link = cacheDirectory('image-source', inEngine ?? identityOf(path));
+    const link = cacheDirectory('image-source', [CACHE_FORMAT, inEngine ?? identityOf(path)]);
     const isUsable = options.isChecked ? existsSync(join(link, FACTS_FILE)) : isIntact(link);
     if (!isUsable) {
       const directory = await withDraft(link, (scratch) =>
@@ -117,7 +119,7 @@ async function importImage(
   const archive = await openArchive(inEngine ? exported : path, copies, signal);
   const manifest = await readManifest(archive, reference);
 
-  const directory = cacheDirectory('image', manifest.id);
+  const directory = cacheDirectory('image', [CACHE_FORMAT, manifest.id]);
   await ensureIntact(directory, (draft) => unpack(archive, manifest, reference, draft, options));
   return directory;
 }
@@ -131,7 +133,7 @@ async function unpack(
 ): Promise<void> {
   const unpacker = new Unpacker(join(directory, ROOT));
   for (const [at, { name, diffId }] of layers.entries()) {
-    const layer = cacheDirectory('layer', diffId);
+    const layer = cacheDirectory('layer', [CACHE_FORMAT, diffId]);
     await ensureIntact(layer, async (draft) => {
       const title = `layer ${at + 1}/${layers.length}`;
       onProgress?.(`unpacking ${title} of ${reference}`);
@@ -141,8 +143,8 @@ async function unpack(
     unpacker.applyLayer(readLayer(layer));
   }
 
-  const owners = Object.fromEntries(unpacker.owners);
-  writeFileSync(join(directory, FACTS_FILE), JSON.stringify({ id, config, owners }));
+  const attributes = unpacker.lostAttributes;
+  writeFileSync(join(directory, FACTS_FILE), JSON.stringify({ id, config, attributes }));
 }
 
 function remember(link: string, directory: string): void {

@@ -1,6 +1,14 @@
-/** Applies the layers of an image to a directory. All files come to belong to the user who runs Quorate. */
+/** Applies the layers of an image to a directory. All files come to belong to the user who runs Quorate, so their owners are noted. */
 
-import { chmodSync, linkSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  chmodSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { leavesRoot, normalized } from './archive.ts';
 import { BadImage, SizeBudget } from './bad-image.ts';
@@ -17,15 +25,29 @@ export interface Owner {
   readonly gid: number;
 }
 
+export interface Attributes extends Owner {
+  readonly mode: number;
+}
+
+const MODE_BITS = 0o7777;
+/** Of a directory that a layer uses without listing it. */
+const IMPLIED_MODE = 0o755;
+
 export class Unpacker {
-  /** By path: the directories that do not belong to root in the image. */
-  readonly owners = new Map<string, Owner>();
+  private readonly attributes = new Map<string, Attributes>();
   private readonly budget = new SizeBudget();
   /** The paths of the current layer, with their parents. A whiteout may follow them, and must spare them. */
   private readonly layerPaths = new Set<string>();
 
   constructor(private readonly root: string) {
-    mkdirSync(root, { mode: 0o755 });
+    createDirectory(root);
+  }
+
+  /** By path, parents first: the files that do not belong to root, or whose mode the cache cannot keep. */
+  get lostAttributes(): Record<string, Attributes> {
+    const exists = (path: string) => this.locate(path) === path && statusOf(join(this.root, path));
+    const paths = [...this.attributes.keys()].filter(exists).sort();
+    return Object.fromEntries(paths.map((path) => [path, this.attributes.get(path)!]));
   }
 
   /** @throws BadImage */
@@ -58,20 +80,20 @@ export class Unpacker {
   }
 
   private create(path: string, { header, content }: LayerEntry): void {
-    const { type, uid = 0, gid = 0, linkname = '' } = header;
+    const { type, linkname = '' } = header;
     const place = join(this.root, path);
 
     const existing = statusOf(place);
     const mergesDirectories = type === 'directory' && existing?.isDirectory();
     if (existing && !mergesDirectories) this.remove(path);
-    if (!existing) mkdirSync(dirname(place), { recursive: true, mode: 0o755 });
+    if (!existing) createDirectory(dirname(place));
+    this.noteAttributes(path, header);
 
     // Devices and pipes are left out. A container gets the /dev of its host.
     switch (type) {
       case 'directory':
         mkdirSync(place, { recursive: true });
-        chmodSync(place, modeOf(header));
-        return void (uid === 0 ? this.owners.delete(path) : this.owners.set(path, { uid, gid }));
+        return chmodSync(place, modeOf(header));
       case 'file':
         return linkSync(content, place);
       case 'symlink':
@@ -81,6 +103,13 @@ export class Unpacker {
       case 'link':
         return linkSync(this.findLinked(path, linkname), place);
     }
+  }
+
+  private noteAttributes(path: string, header: LayerEntry['header']): void {
+    const { type, uid = 0, gid = 0, mode = 0 } = header;
+    const keepsMode = type === 'symlink' || modeOf(header) === (mode & MODE_BITS);
+    if (uid === 0 && gid === 0 && keepsMode) this.attributes.delete(path);
+    else this.attributes.set(path, { uid, gid, mode: mode & MODE_BITS });
   }
 
   private findLinked(path: string, linkname: string): string {
@@ -101,7 +130,15 @@ export class Unpacker {
   }
 
   private remove(path: string): void {
-    this.owners.delete(path);
+    this.attributes.delete(path);
     if (statusOf(join(this.root, path))) rmSync(join(this.root, path), { recursive: true });
   }
+}
+
+/** With its parents, and whatever the umask is. */
+function createDirectory(path: string): void {
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return;
+  createDirectory(dirname(path));
+  mkdirSync(path);
+  chmodSync(path, IMPLIED_MODE);
 }

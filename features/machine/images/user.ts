@@ -1,41 +1,44 @@
 /**
- * Chooses the one user of a container.
+ * Chooses the user of a container.
  *
- * Many images start as root, hand their data directory to the service's user, and then become that user. That needs
- * two users, and a namespace without privileges has only one. Their entrypoints skip all this unless they are root, so
- * the container starts as the final user: the owner of its data. PostgreSQL's image, for example, has no `USER`, but
- * its volume belongs to 999.
+ * Many images start as root, hand their data directory to the service's user, and then become that user. Their
+ * entrypoints skip all this unless they are root. So a container that can have only one user starts as the final one:
+ * the owner of its data. PostgreSQL's image, for example, has no `USER`, but its volume belongs to 999.
  */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { resolveInRoot, statusOf } from './root-paths.ts';
 import type { Image } from './store.ts';
 import type { Owner } from './unpack.ts';
 
 const NUMERIC_ID = /^\d+$/;
-const ROOT_USER = /^((root|0)(:|$)|$)/;
+const ROOT_USER = /^(root|0)?(:|$)/;
 
 export interface ContainerUser extends Owner {
   readonly home: string;
+  /** Its own group comes first. */
+  readonly groups: readonly number[];
 }
 
 interface UserChoice {
   readonly program: string;
   /** The program's `user`. */
   readonly declared: string | undefined;
+  readonly addedGroups: readonly string[];
   readonly dataPaths: readonly string[];
+  readonly isOnlyUser: boolean;
 }
 
 /** @throws QuorateError services/image-user */
 export function chooseUser(image: Image, choice: UserChoice): ContainerUser {
-  const { User: imageUser = '' } = image.config;
-  const spec =
-    choice.declared || (ROOT_USER.test(imageUser) ? ownerOfData(image, choice) : imageUser);
-  const [user = '', group] = spec.split(':');
+  const { declared, isOnlyUser, addedGroups } = choice;
+  const named = declared || image.config.User || '';
+  const isLeftToUs = isOnlyUser && (declared ? declared === ':' : ROOT_USER.test(named));
+  const [user, group] = (isLeftToUs ? ownerOfData(image, choice) : named).split(':');
 
   const find = (file: string, key: string) => {
     const entries = readAccounts(image, file);
@@ -47,17 +50,30 @@ export function chooseUser(image: Image, choice: UserChoice): ContainerUser {
     throw new QuorateError('services/image-user', facts, didYouMean(key, names));
   };
 
-  const [, , uid = user, ownGid = '0', , home = '/'] = find('/etc/passwd', user) ?? [];
-  const gid = group ? (find('/etc/group', group)?.[2] ?? group) : ownGid;
-  return { uid: Number(uid), gid: Number(gid), home };
+  const groupId = (key: string) => Number(find('/etc/group', key)?.[2] ?? key);
+
+  const [account, , uid = user, ownGid = '0', , home = '/'] =
+    find('/etc/passwd', user || '0') ?? [];
+  const gid = group ? groupId(group) : Number(ownGid);
+
+  // As in Docker, naming a group leaves out those that list the user.
+  const memberships = readAccounts(image, '/etc/group').flatMap(([, , id, members = '']) =>
+    !group && account && members.split(',').includes(account) ? Number(id) : [],
+  );
+  const groups = unique([gid, ...memberships, ...addedGroups.map(groupId)]);
+  return { uid: Number(uid), gid, home, groups };
 }
 
 /** Returns `UID:GID`. Images without a volume often keep their data in the working directory. */
-function ownerOfData({ root, owners, config }: Image, { program, dataPaths }: UserChoice): string {
+function ownerOfData(
+  { root, attributes, config }: Image,
+  { program, dataPaths }: UserChoice,
+): string {
   const ownersOf = (paths: readonly string[]) =>
     paths.flatMap((path) => {
-      const owner = owners[resolveInRoot(root, path)];
-      return owner ? { ...owner, path } : [];
+      const inRoot = resolveInRoot(root, path);
+      const owner = attributes[inRoot];
+      return owner?.uid && statusOf(join(root, inRoot))?.isDirectory() ? { ...owner, path } : [];
     });
 
   const candidates = uniqueBy(ownersOf(dataPaths), ({ uid }) => uid);

@@ -23,17 +23,19 @@
  */
 
 import { once } from 'node:events';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, fchownSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Containers } from './containers.ts';
+import { HealthMonitor } from './health-monitor.ts';
 import { InputPipe } from './input-pipe.ts';
 import { answerNetworkCall } from './network-calls.ts';
 import type { NetworkCall } from './network-protocol.ts';
 import { OutputForwarder } from './output-forwarder.ts';
 import { OutputPipes } from './output-pipes.ts';
 import { Poller } from './poller.ts';
+import { Probe } from './probe.ts';
 import { ProcessTree } from './process-tree.ts';
 import type {
   CloseRequest,
@@ -42,6 +44,7 @@ import type {
   KeeperMessage,
   KeeperRequest,
   Launch,
+  Poll,
 } from './protocol.ts';
 import { type Shell, spawnShell } from './spawn.ts';
 import { findUsedPaths } from './used-paths.ts';
@@ -52,12 +55,15 @@ const CHANNEL_CHECK_MS = 200;
 const CANNOT_START = 127;
 const SIGNAL_EXIT_BASE = 128;
 
+type Exit = [code: number | null, signal: NodeJS.Signals];
+
 interface KeptProcess {
   readonly launch: Launch;
   readonly tree: ProcessTree;
   readonly input: InputPipe | undefined;
   readonly output: OutputForwarder;
   readonly poller: Poller | undefined;
+  readonly monitor: HealthMonitor | undefined;
   /** After a signal to end, children may finish their own shutdown although their parent has exited. */
   isStopping: boolean;
 }
@@ -90,6 +96,7 @@ async function handle(request: KeeperRequest | InspectRequest | CloseRequest): P
     await kills;
     if (!isClosing) await start(request.id, request.launch);
   } else if (request.kind === 'receipt') processes.get(request.id)?.output.onReceipt();
+  else if (request.kind === 'recheck') processes.get(request.id)?.monitor?.recheck(request.number);
   else if (request.kind === 'input') write(processes.get(request.id)?.input, request.input);
   else signal(processes.get(request.id), `SIG${request.signal}`);
   tell({ kind: 'done' });
@@ -107,8 +114,13 @@ function write(pipe: InputPipe | undefined, { bytes, isLast }: Input): void {
 function signal(target: KeptProcess | undefined, name: NodeJS.Signals): void {
   if (!target) return;
   const { launch, tree } = target;
-  const sent = name === 'SIGTERM' ? (launch.container?.stopSignal ?? name) : name;
-  if (name === 'SIGTERM' && launch.stopsMainProcessOnly) return tree.signalMain(sent);
+  const { container, stopsMainProcessOnly } = launch;
+  const sent = name === 'SIGTERM' ? (container?.stopSignal ?? name) : name;
+  if (name === 'SIGTERM' && stopsMainProcessOnly) {
+    if (!container) return tree.signalMain(sent);
+    return tree.signalDescendant(container.isMain && container.hasInit ? 2 : 1, sent);
+  }
+
   if (name === 'SIGTERM' || name === 'SIGINT') target.isStopping = true;
   if (name === 'SIGKILL') kills = Promise.all([kills, tree.kill()]);
   else tree.signal(sent);
@@ -123,10 +135,22 @@ async function start(id: number, launch: Launch): Promise<void> {
     const input =
       launch.input && (await InputPipe.create(join(root, `stdin-${id}`), launch.env.PATH));
     if (launch.input) write(input, launch.input);
+    // As its owner, a process can open /dev/stdin again.
+    const identity = launch.container?.identity;
+    if (input && identity?.amongOthers) fchownSync(input.descriptor, identity.uid, identity.gid);
 
-    const [wrapped, polling] = [await containers.wrap(launch), await pollLaunchOf(launch)];
-    const shell = await spawnShell(wrapped, marker, { pipes, stdin: input?.descriptor });
-    const poller = polling && new Poller(polling, launch.poll!, nextMarker(), pipes);
+    const shell = await spawnShell(await containers.wrap(launch), marker, {
+      pipes,
+      stdin: input?.descriptor,
+    });
+    if (launch.container?.isMain) containers.onMainStarted(launch.container, shell.child);
+
+    // The process may exit while its probes are being prepared.
+    const exit = once(shell.child, 'exit') as Promise<Exit>;
+    const { poll, health } = launch;
+    const poller = poll && new Poller(await probeOf(launch, poll), poll);
+    const check = health?.check && (await probeOf(launch, { ...health.check, command: '' }));
+    const monitor = health && new HealthMonitor(health, check);
     const output = new OutputForwarder(shell, (printed) =>
       tell({ kind: 'printed', id, ...printed }),
     );
@@ -135,10 +159,12 @@ async function start(id: number, launch: Launch): Promise<void> {
       input,
       output,
       poller,
+      monitor,
       tree: new ProcessTree(marker, shell.child.pid),
       isStopping: false,
     });
-    void reportExit(id, shell);
+    void reportExit(id, shell, exit);
+    void monitor?.run((change) => tell({ kind: 'health', id, ...change }));
     void poller?.run((answer) => tell({ kind: 'polled', id, answer }));
   } catch (error) {
     tell({
@@ -152,13 +178,17 @@ async function start(id: number, launch: Launch): Promise<void> {
 }
 
 /** The machine fetches a URL, since an image may have no `curl`. */
-async function pollLaunchOf(launch: Launch): Promise<Launch | undefined> {
-  const { poll, container } = launch;
-  if (!poll) return undefined;
-
-  const polling = { ...launch, command: poll.command, args: poll.args };
-  const isOnMachine = container && poll.command !== '';
-  return isOnMachine ? { ...polling, env: { PATH: container.toolPath } } : containers.wrap(polling);
+async function probeOf(
+  launch: Launch,
+  { command, args }: Pick<Poll, 'command' | 'args'>,
+): Promise<Probe> {
+  const container = launch.container && { ...launch.container, isMain: false };
+  const asking = { ...launch, command, args, container };
+  const isOnMachine = container && command !== '';
+  const wrapped = isOnMachine
+    ? { ...asking, env: { PATH: container.toolPath } }
+    : await containers.wrap(asking);
+  return new Probe(wrapped, nextMarker(), pipes);
 }
 
 function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
@@ -171,12 +201,16 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   }
 }
 
-async function reportExit(id: number, { child, stdout, stderr }: Shell): Promise<void> {
+async function reportExit(
+  id: number,
+  { stdout, stderr }: Shell,
+  exit: Promise<Exit>,
+): Promise<void> {
   const closed = Promise.allSettled([once(stdout, 'close'), once(stderr, 'close')]);
-  const [code, signalName] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-  const { tree, input, output, poller, isStopping } = processes.get(id)!;
+  const [code, signalName] = await exit;
+  const { tree, input, output, poller, monitor, isStopping } = processes.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());
-  await poller?.stop();
+  await Promise.all([poller?.stop(), monitor?.stop()]);
   output.drain();
   processes.delete(id);
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
@@ -195,7 +229,11 @@ async function close(keepsDirectory = false): Promise<void> {
   isClosing = true;
   try {
     await Promise.all(
-      [...processes.values()].flatMap(({ tree, poller }) => [tree.kill(), poller?.stop()]),
+      [...processes.values()].flatMap(({ tree, poller, monitor }) => [
+        tree.kill(),
+        poller?.stop(),
+        monitor?.stop(),
+      ]),
     );
     if (!keepsDirectory) rmSync(root, { recursive: true, force: true });
   } finally {

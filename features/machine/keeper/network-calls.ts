@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { DelayLine } from './delay-line.ts';
+import { serveNames } from './name-server.ts';
 import type { NetworkAnswer, NetworkCall } from './network-protocol.ts';
 import { findOwner, type ProcessesById } from './socket-owner.ts';
 
@@ -20,6 +21,9 @@ export async function answerNetworkCall(
   try {
     switch (request.verb) {
       case 'ping':
+        return await answer({});
+      case 'serve-names':
+        await serveNames(request.recordsFile);
         return await answer({});
       case 'listen': {
         const server = createServer((socket) => socket.destroy()).listen(request.port, '0.0.0.0');

@@ -13,8 +13,14 @@ export const TUNNEL_PORTS = { kernel: 65_534, keeper: 65_535 };
 /** The broadcast address of loopback. The kernel delivers a tunnel's packets for an ordinary local address to no socket. */
 export const KEEPER_TUNNEL_ADDRESS = '127.255.255.255';
 
+export const NAME_SERVER_ADDRESS = '127.0.0.11';
+
+/** The names are in lower case. */
+export type AddressesByName = Readonly<Record<string, readonly string[]>>;
+
 export type NetworkRequest =
   | { readonly verb: 'ping' }
+  | { readonly verb: 'serve-names'; readonly recordsFile: string }
   /** Answered with a server. */
   | { readonly verb: 'listen'; readonly port: number }
   /** Answered with a socket, unless every address refuses. */

@@ -42,7 +42,7 @@ export class ProcessTree {
 
   signal(signal: Signal): void {
     if (signal === 'SIGSTOP' || signal === 'SIGKILL') this.freeze();
-    if (signal !== 'SIGSTOP') for (const pid of this.find()) send(pid, signal);
+    if (signal !== 'SIGSTOP') for (const pid of this.find()) sendSignal(pid, signal);
   }
 
   /** Signals only what our shell has started, since a shell without a trap would die and pass nothing on. */
@@ -53,9 +53,18 @@ export class ProcessTree {
       const children = processes.filter(({ ppid }) => ppid === pid);
       const isWrapper = children.length > 0 && this.isOurShell(pid) && !catches(pid, signal);
       if (isWrapper) for (const child of children) signalOrDescend(child.pid);
-      else send(pid, signal);
+      else sendSignal(pid, signal);
     };
     signalOrDescend(this.leader);
+  }
+
+  /** Signals the oldest process this many generations below the leader. */
+  signalDescendant(generations: number, signal: Signal): void {
+    const processes = listProcesses().sort((a, b) => a.startTime - b.startTime);
+    let pid = this.leader;
+    for (let left = generations; left > 0; left--)
+      pid = processes.find(({ ppid }) => ppid === pid)?.pid;
+    if (pid !== undefined) sendSignal(pid, signal);
   }
 
   /** Sends SIGKILL at once, and resolves when all processes are gone. */
@@ -76,7 +85,7 @@ export class ProcessTree {
       const pids = this.find().filter((pid) => !stopped.has(pid));
       if (pids.length === 0) return;
       for (const pid of pids) {
-        send(pid, 'SIGSTOP');
+        sendSignal(pid, 'SIGSTOP');
         stopped.add(pid);
       }
     }
@@ -102,7 +111,7 @@ export class ProcessTree {
     if (this.leader === undefined) return [];
 
     const group = -this.leader;
-    const exists = send(group, 0);
+    const exists = sendSignal(group, 0);
     return exists ? [group] : [];
   }
 
@@ -117,6 +126,10 @@ export class ProcessTree {
     if (session === this.leader || this.startTimeByPid.get(pid) === startTime) return true;
     return hasMarker(this.marker, (file) => readProc(pid, file));
   }
+}
+
+export function hasChild(pid: number): boolean {
+  return listProcesses().some(({ ppid }) => ppid === pid);
 }
 
 /** Omits the processes that are older than this one, since it cannot have started them. */
@@ -157,7 +170,7 @@ export function readProc(pid: number, file: string): string {
   }
 }
 
-function send(pid: number, signal: Signal): boolean {
+export function sendSignal(pid: number, signal: Signal): boolean {
   try {
     return process.kill(pid, signal);
   } catch {

@@ -1,6 +1,12 @@
 /** The messages between a run and its keeper, the process that starts, signals and cleans up the real processes. */
 
-import type { PollAnswer } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type {
+  HealthcheckPlan,
+  InlineFile,
+  Port,
+  ProcessSettings,
+} from '../../../core/plugin/declarations/containers.ts';
+import type { HealthReport, PollAnswer } from '../../../core/simulator/host/outside/stand-ins.ts';
 import type { Signal } from '../../../core/simulator/host/system.ts';
 import type { NetworkAnswer } from './network-protocol.ts';
 
@@ -20,21 +26,34 @@ export interface Launch {
   /** Without it, the process reads from /dev/null. */
   readonly input?: Input | undefined;
   readonly container?: Container | undefined;
+  readonly health?: Health | undefined;
+  /** The words to put before the shell, such as a command that changes the user. */
+  readonly prefix?: readonly string[];
 }
 
 /** Where a process from an image runs. Its paths inside the image contain no symbolic links. */
-export interface Container {
-  readonly imageRoot: string;
-  readonly isMember: boolean;
+export interface Container extends Pick<ProcessSettings, 'hasInit' | 'isRootReadOnly' | 'limits'> {
+  /** The program that it belongs to. A client that joins a member has the member's. */
+  readonly name: string;
+  /** Whether the process is the container's first. Any other joins that one, as with `docker exec`. */
+  readonly isMain: boolean;
+  /** The directories with the image's files, topmost first. */
+  readonly imageLayers: readonly string[];
   /** The directory of the writable layer, which a host's processes with this image share. */
   readonly layer: string;
+  readonly procPath: string;
   readonly systemMounts: readonly Mount[];
-  readonly hostnameFile: string;
+  /** The content of files such as /etc/hostname, by path. */
+  readonly systemFiles: Readonly<Record<string, string>>;
+  readonly stores: readonly Store[];
+  /** All who may create one of `stores` take turns at this file. */
+  readonly lockFile: string;
   /** In the order in which to mount them. */
   readonly mounts: readonly Mount[];
-  readonly uid: number;
-  readonly gid: number;
+  readonly inlineFiles: readonly (InlineFile & { readonly target: string })[];
+  readonly identity: Identity;
   readonly workdir: string;
+  readonly umask: number;
   /** The number of the signal that takes the place of SIGTERM. */
   readonly stopSignal: number;
   /** The PATH for the machine's own tools. */
@@ -43,14 +62,62 @@ export interface Container {
   readonly unshare: string;
 }
 
+export interface Identity {
+  readonly uid: number;
+  readonly gid: number;
+  /** Undefined if this is the container's only user, who then owns all files. */
+  readonly amongOthers?: {
+    readonly groups: readonly number[];
+    readonly capabilities: readonly string[];
+    readonly forbidsNewPrivileges: boolean;
+  };
+}
+
+/** A file or directory behind a volume, which is created when it is missing. */
+export interface Store {
+  readonly path: string;
+  /** A directory above it that always exists. */
+  readonly base: string;
+  /** Without it, the store starts as an empty directory. */
+  readonly seed?: Seed | undefined;
+  /** Whether other mounts show it too. It is then filled in place, by the first container that has files for it. */
+  readonly hasOtherMounts: boolean;
+}
+
+export type Seed =
+  | { readonly kind: 'image'; readonly path: string }
+  /** `owner` is `UID:GID`. */
+  | {
+      readonly kind: 'machine';
+      readonly path: string;
+      readonly owner: string | undefined;
+      readonly isOutsideProject: boolean;
+    };
+
 export interface Mount {
   readonly source: string;
   readonly target: string;
-  readonly isReadOnly?: boolean;
-  /** What to copy to `source` if that is missing. The empty string stands for an empty directory. */
-  readonly seed?: string;
-  /** Whether `source` stands in for a tmpfs, which a member's start empties. */
-  readonly isInMemory?: boolean;
+  readonly isReadOnly?: boolean | undefined;
+  /** Set if `source` is a tmpfs, which each start of the container replaces. */
+  readonly memoryOptions?: readonly string[];
+  /** Set if `source` lies inside a store, and may be missing. */
+  readonly isPartOfStore?: boolean;
+  /** Set if `source` is Quorate's own directory, which the container's user must be given. */
+  readonly isLent?: boolean;
+  /** Set if several hosts write to `source`, or read what another has written. */
+  readonly isShared?: boolean;
+}
+
+/** How to tell that a member is ready. */
+export interface Health {
+  readonly check:
+    | (Omit<HealthcheckPlan, 'test'> & { readonly args: readonly string[] })
+    | undefined;
+  readonly ports: readonly Port[];
+  /** Set if only the image declares `ports`, so that the member may never open one: how long to wait for that. */
+  readonly giveUpMs: number | undefined;
+  /** Those of `ports` that it has had open. Undefined until it has been ready once. */
+  readonly servedPorts?: readonly Port[] | undefined;
 }
 
 /** Bytes, as a string with one character for each, because messages are JSON. */
@@ -88,6 +155,7 @@ export type KeeperRequest =
   | { readonly kind: 'start'; readonly id: number; readonly launch: Launch }
   | { readonly kind: 'input'; readonly id: number; readonly input: Input }
   | { readonly kind: 'receipt'; readonly id: number }
+  | { readonly kind: 'recheck'; readonly id: number; readonly number: number }
   | { readonly kind: 'signal'; readonly id: number; readonly signal: Signal };
 
 /** Tells the keeper to clean up and exit. */
@@ -105,7 +173,13 @@ export interface PrintedLines {
   readonly wantsReceipt?: boolean;
 }
 
+export interface HealthChange {
+  readonly report: HealthReport;
+  readonly servedPorts: Health['servedPorts'];
+}
+
 export type KeeperEvent =
+  | ({ readonly kind: 'health'; readonly id: number } & HealthChange)
   | ({ readonly kind: 'printed'; readonly id: number } & PrintedLines)
   | { readonly kind: 'polled'; readonly id: number; readonly answer: PollAnswer }
   /** `code` is 128 + n after signal n, as in a shell. `signal` has no `SIG`. */

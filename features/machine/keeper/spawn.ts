@@ -26,13 +26,13 @@ export async function spawnShell(
   marker: string,
   { pipes, stdin }: Streams,
 ): Promise<Shell> {
-  const { args, cwd, env } = launch;
-  const [shell, ...shellOptions] = shellFor(env);
+  const { args, cwd, env, prefix = [] } = launch;
+  const [program, ...options] = [...prefix, ...shellFor(env)];
   const script = limitCommand(marker) + scriptOf(launch);
   const pair = pipes.take(env.PATH);
   const [stdout, stderr] = pair ?? [];
   try {
-    const child = spawn(shell, [...shellOptions, '-c', script, 'sh', ...args], {
+    const child = spawn(program!, [...options, '-c', script, 'sh', ...args], {
       cwd,
       env: { ...env, [MARKER]: marker },
       detached: true,

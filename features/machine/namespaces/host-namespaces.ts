@@ -3,7 +3,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { KEEPER_TUNNEL_ADDRESS, TUNNEL_PORTS } from '../keeper/network-protocol.ts';
 import { DELAY_DEVICE } from '../network/firewall.ts';
-import { loaderAssignments } from '../tools/programs.ts';
+import { findProgram, loaderAssignments } from '../tools/programs.ts';
 
 /** Hosts share /tmp, where programs such as the JVM name files after their pid. So each boot starts at another pid. */
 const PIDS_PER_BOOT = 1_000;
@@ -61,7 +61,7 @@ ${SET_NAME}
 ip link set lo up
 echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start
 {
-  echo 0 0 >/proc/sys/net/ipv4/ping_group_range
+  echo 0 65534 >/proc/sys/net/ipv4/ping_group_range || echo 0 0 >/proc/sys/net/ipv4/ping_group_range
   echo 1 >/proc/sys/net/ipv6/conf/default/disable_ipv6
   echo 0 >/proc/sys/net/ipv6/conf/lo/disable_ipv6
   echo "$last_pid" >/proc/sys/kernel/ns_last_pid
@@ -79,7 +79,7 @@ if "$has_own_shm"; then ${MOUNT_SHARED_MEMORY}; fi
 exit`;
 
 /**
- * Returns the words to put before a command, in the user namespace of the bridge.
+ * Returns the words to put before a command, in the user namespace of the bridge. The command is still root there.
  * @param etc a directory with the host's `hosts` file
  * @param boot counts the boots of all hosts
  * @param needed the directories whose files the host must see
@@ -96,17 +96,26 @@ export function namespaceCommand(
   return [
     ...['unshare', '--net', '--uts', '--ipc', '--pid', '--mount-proc', '--kill-child'],
     ...['sh', '-ec', INIT_SCRIPT, 'init', kernelNameOf(host), etc, `${lastPid}`, `${hasOwnShm}`],
-    ...asOwnUser(),
+    ...withLoaderVariables(),
   ];
 }
 
-/** Returns the words to put before a command that root of a user namespace starts for the user. */
+export function withLoaderVariables(): string[] {
+  return ['env', ...loaderAssignments()];
+}
+
+/**
+ * Returns the words to put before a command that root of a user namespace starts for the user. A nested user namespace
+ * restores the user's ids, and takes away the right to change mounts and the firewall.
+ */
 export function asOwnUser(): string[] {
-  return [
-    ...['env', ...loaderAssignments()],
-    // A nested user namespace restores the user's ids, and takes away the right to change mounts and the firewall.
-    ...['unshare', `--map-user=${process.getuid!()}`, `--map-group=${process.getgid!()}`],
-  ];
+  const ids = [`--map-user=${process.getuid!()}`, `--map-group=${process.getgid!()}`];
+  return [findProgram('unshare')!, ...ids];
+}
+
+/** The same for a command that must stay root, to reach the files of all users. It loses those rights too. */
+export function asRootOfFiles(): string[] {
+  return [findProgram('setpriv')!, '--bounding-set=-sys_admin,-net_admin'];
 }
 
 export function kernelNameOf(host: string): string {

@@ -5,26 +5,23 @@
  * sockets inside the namespaces, and passes their handles to this process.
  */
 
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { compact, unique } from '../../../core/base/util/lists.ts';
-import { type HostPlan, namesOf } from '../../../core/plugin/cluster-plan.ts';
-import {
-  type AddressChange,
-  updateHostsFile,
-} from '../../../core/simulator/host/network/address-change.ts';
+import { compact } from '../../../core/base/util/lists.ts';
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
 import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
 import type { IsolatedDisks } from '../disk/isolated-disks.ts';
 import { countDelayDrops } from '../keeper/delay-line.ts';
 import type { KeeperLink, KeeperSpawner } from '../keeper/link.ts';
 import type { NetworkRequest } from '../keeper/network-protocol.ts';
 import { isDelay, type TcpEndpoint } from '../network/firewall.ts';
+import { HostNames } from '../network/host-names.ts';
 import { HostNetwork } from '../network/host-network.ts';
 import type { NetworkLayout } from '../network/layout.ts';
 import { LOOPBACK } from '../network/loopback.ts';
-import { DELAY_TUNNEL_SCRIPT, kernelNameOf, namespaceCommand } from './host-namespaces.ts';
+import { asOwnUser, DELAY_TUNNEL_SCRIPT, namespaceCommand } from './host-namespaces.ts';
 import type { IsolatedNetwork } from './isolated-network.ts';
 import { delayError, neededDirectories } from './requirements.ts';
 
@@ -34,6 +31,8 @@ export interface HostContext {
   readonly disks: IsolatedDisks | undefined;
   /** The working directories of the user's programs. */
   readonly projectDirectories: readonly string[];
+  /** If so, the keepers stay root of the user namespace. They then change the user for each process. */
+  readonly hasContainers: boolean;
   startKeeper(spawner: KeeperSpawner): KeeperLink;
   nextBoot(): number;
   /** A real process has connected to a simulated server of this host. The socket is paused. */
@@ -42,6 +41,7 @@ export interface HostContext {
 
 export class IsolatedHost {
   readonly name: string;
+  readonly names: HostNames;
   /** Undefined while the host is powered off. */
   keeper: KeeperLink | undefined;
   /**
@@ -50,7 +50,6 @@ export class IsolatedHost {
   private nextKeeper: KeeperLink | undefined;
   private readonly network: HostNetwork;
   private readonly etc: string;
-  private hostsFile: string;
   /** The real listeners of the simulated servers, by port. */
   private readonly listeners = new Map<number, Server>();
   private hasDelayTunnel = false;
@@ -64,14 +63,7 @@ export class IsolatedHost {
     this.name = plan.name;
     this.network = new HostNetwork(isolation, plan, cluster);
     this.etc = join(isolation.directory, 'etc', plan.name);
-
-    const lines = cluster.hosts.map((host) => {
-      const names = unique([...namesOf(host), kernelNameOf(host.name)]);
-      return `${host.address} ${names.join(' ')}\n`;
-    });
-    this.hostsFile = `${LOOPBACK} localhost\n${lines.join('')}`;
-    mkdirSync(this.etc, { recursive: true });
-    writeFileSync(join(this.etc, 'hosts'), this.hostsFile);
+    this.names = new HostNames(plan.name, cluster, this.etc);
   }
 
   get address(): string {
@@ -126,6 +118,7 @@ export class IsolatedHost {
     this.hasDelayTunnel = false;
     if (!(await keeper.call({ verb: 'ping' })))
       throw new QuorateError('real/no-isolation', { why: (await keeper.failure) ?? '' });
+    await this.serveNames(keeper);
     await this.prepareDelays(keeper);
     await this.network.connect(keeper.pid);
   }
@@ -148,10 +141,13 @@ export class IsolatedHost {
   }
 
   private startKeeper(): KeeperLink {
-    const { isolation, disks, projectDirectories, nextBoot, startKeeper } = this.context;
+    const { isolation, disks, projectDirectories, hasContainers, nextBoot, startKeeper } =
+      this.context;
+    const hostname = this.names.attachment?.hostname ?? this.name;
     const prefix = [
       ...compact([disks?.mountNamespace]),
-      ...namespaceCommand(this.name, this.etc, nextBoot(), neededDirectories(projectDirectories)),
+      ...namespaceCommand(hostname, this.etc, nextBoot(), neededDirectories(projectDirectories)),
+      ...(hasContainers ? [] : asOwnUser()),
     ];
     return startKeeper((command, stdio) => isolation.enter([...prefix, ...command], stdio));
   }
@@ -159,11 +155,15 @@ export class IsolatedHost {
   private async changeAddress(change: AddressChange): Promise<void> {
     if (change.host === this.name && change.address !== change.previous) await this.powerOff();
     this.network.changeAddress(change);
-    // The file is mounted and in use, so it can be neither replaced nor truncated. Overwrite it in place, with blank
-    // lines to cover the rest of the old text.
-    const { hostsFile } = this;
-    this.hostsFile = updateHostsFile(hostsFile, change, this.name).padEnd(hostsFile.length, '\n');
-    writeFileSync(join(this.etc, 'hosts'), this.hostsFile, { flag: 'r+' });
+    this.names.changeAddress(change);
+  }
+
+  private async serveNames(keeper: KeeperLink): Promise<void> {
+    const { attachment, recordsFile } = this.names;
+    if (!attachment) return;
+
+    const { error } = await callLiving(keeper, { verb: 'serve-names', recordsFile });
+    if (error !== undefined) throw new QuorateError('real/no-isolation', { why: error });
   }
 
   private async listenOn(keeper: KeeperLink, ports: readonly number[]): Promise<void> {

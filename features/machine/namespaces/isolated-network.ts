@@ -4,7 +4,7 @@
  * closes, which happens even if Quorate is killed.
  */
 
-import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, type StdioOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,9 +13,11 @@ import { loginEnvironment } from '../../../core/simulator/host/host.ts';
 import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { waitForExitError } from '../tools/exit-error.ts';
 import { searchPath } from '../tools/programs.ts';
+import { applyIdMaps, type IdMaps, idCountOf } from './id-ranges.ts';
 import { type Mounts, makeRoot, sandboxArguments } from './sandbox.ts';
 
 export const BRIDGE = 'br0';
+const NAMESPACES = ['--user', '--net', '--mount'];
 /** The descriptor on which Bubblewrap describes a host's sandbox. */
 export const SANDBOX_INFO_FD = 3;
 
@@ -33,6 +35,9 @@ read -r
 umount --recursive --lazy "$0"/*
 for _ in 1 2 3 4 5; do rm -rf -- "$0" && break; sleep 0.5; done`;
 
+/** Waits in a new user namespace until that has its ids. The `exec` then gives it the capabilities of root. */
+const AWAIT_IDS_SCRIPT = 'echo; read -r _ && exec "$@"';
+
 export interface SandboxCommand {
   /** The host name, and the name of its scratch folder. */
   readonly name: string;
@@ -49,20 +54,25 @@ export class IsolatedNetwork {
   private constructor(
     private readonly holder: ChildProcess,
     readonly directory: string,
+    /** How many user and group ids there are, from 0 on. */
+    readonly idCount: number,
   ) {}
 
-  /** @throws QuorateError real/no-isolation */
-  static async open(): Promise<IsolatedNetwork> {
+  /**
+   * @param idMaps if they cannot be applied, the user's own id is the only one
+   * @throws QuorateError real/no-isolation
+   */
+  static async open(idMaps?: IdMaps): Promise<IsolatedNetwork> {
     const directory = realpathSync(createTempDirectory('real').path);
-    const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
-    const holder = spawnDetached(
-      'unshare',
-      [...namespaces, 'bash', '--norc', '-c', HOLDER_SCRIPT, directory],
-      'pipe',
-    );
+    const command = ['bash', '--norc', '-c', HOLDER_SCRIPT, directory];
+    const withIds = idMaps && (await spawnWithIds(command, idMaps));
+    const holder =
+      withIds ?? spawnDetached('unshare', [...NAMESPACES, '--map-root-user', ...command], 'pipe');
+
     const ready = once(holder.stdout!, 'data').then(() => undefined);
     const why = await Promise.race([ready, waitForExitError(holder)]);
-    if (why === undefined) return new IsolatedNetwork(holder, directory);
+    if (why === undefined)
+      return new IsolatedNetwork(holder, directory, withIds ? idCountOf(idMaps) : 1);
     rmSync(directory, { recursive: true, force: true });
     throw new QuorateError('real/no-isolation', { why });
   }
@@ -76,6 +86,15 @@ export class IsolatedNetwork {
     tool.stdin!.on('error', () => {}).end(input);
     const why = await waitForExitError(tool);
     if (why !== undefined) throw new QuorateError('real/no-isolation', { why });
+  }
+
+  /** Returns the output of a command that runs as root of the user namespace, and so can read the files of all its users. */
+  outputOf(args: readonly string[]): string {
+    const options = { cwd: '/', env: { PATH: searchPath() }, maxBuffer: Infinity };
+    return execFileSync('nsenter', [...this.userOptions, ...args], {
+      ...options,
+      stdio: 'pipe',
+    }).toString();
   }
 
   /** Runs a script of `mount` commands in the private namespace. @throws QuorateError real/no-isolation */
@@ -152,9 +171,32 @@ export class IsolatedNetwork {
 
   /** Runs `nsenter` with these arguments, as root of the private user namespace. */
   enter(args: readonly string[], stdio: StdioOptions): ChildProcess {
-    const user = [`--user=/proc/${this.holder.pid}/ns/user`, '--preserve-credentials'];
-    return spawnDetached('nsenter', [...user, ...args], stdio);
+    return spawnDetached('nsenter', [...this.userOptions, ...args], stdio);
   }
+
+  private get userOptions(): string[] {
+    return [`--user=/proc/${this.holder.pid}/ns/user`, '--preserve-credentials'];
+  }
+}
+
+/** Undefined if the namespaces or the ids are refused. */
+async function spawnWithIds(
+  command: readonly string[],
+  idMaps: IdMaps,
+): Promise<ChildProcess | undefined> {
+  const args = [...NAMESPACES, 'sh', '-c', AWAIT_IDS_SCRIPT, 'sh', ...command];
+  const child = spawnDetached('unshare', args, 'pipe');
+  child.stdin!.on('error', () => {});
+
+  const isWaiting = once(child.stdout!, 'data').then(() => true);
+  const hasEnded = waitForExitError(child).then(() => false);
+  if ((await Promise.race([isWaiting, hasEnded])) && (await applyIdMaps(child.pid!, idMaps))) {
+    child.stdin!.write('\n');
+    return child;
+  }
+
+  child.stdin!.end();
+  return undefined;
 }
 
 /** Spawns a program without the user's environment. It is detached, so that Ctrl-C reaches only Quorate. */

@@ -1,6 +1,7 @@
 /** The network of one real host: its link to the bridge, its addresses and its link faults, which outlast a reboot. */
 
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import { attachmentOf, sharedNetworks } from '../../../core/plugin/declarations/attachments.ts';
 import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
 import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
 import type { IsolatedNetwork } from '../namespaces/isolated-network.ts';
@@ -21,7 +22,7 @@ const NFT = ['nft', '-f', '-'];
 /** Changes take effect at the next `connect` or `apply`. Its promises reject with `real/no-isolation`. */
 export class HostNetwork {
   simulatedServers: readonly TcpEndpoint[] = [];
-  private rules: readonly LinkRule[] = [];
+  private rules: readonly LinkRule[];
   /** A process in the host's network namespace. Undefined while the host is disconnected. */
   private pid: number | undefined;
   /** The last script that each tool has run in that namespace. */
@@ -34,7 +35,9 @@ export class HostNetwork {
     public plan: HostPlan,
     /** `cluster.hosts` gains an entry whenever a host gets a new address. */
     public cluster: NetworkLayout,
-  ) {}
+  ) {
+    this.rules = separatingRules(plan.name, cluster);
+  }
 
   get inboundRules(): InboundRule[] {
     return inboundRules(this.plan, this.cluster, this.rules);
@@ -87,4 +90,15 @@ export class HostNetwork {
     await this.isolation.configure(tool, script, this.pid);
     this.applied.set(tool, script);
   }
+}
+
+/** Docker drops the packets between containers that share no network. */
+function separatingRules(host: string, { compose }: NetworkLayout): LinkRule[] {
+  const own = attachmentOf(compose?.attachments, host);
+  if (!own) return [];
+
+  const strangers = Object.entries(compose!.attachments).flatMap(([name, other]) =>
+    sharedNetworks(own, other).length === 0 ? name : [],
+  );
+  return [{ id: 'networks', from: strangers, to: [host], ports: [], cut: true }];
 }

@@ -9,7 +9,11 @@ import { isWaivedEverywhere } from '../../../core/rules/waiver.ts';
 import type { RunOptions } from '../../../core/runner/options.ts';
 import type { Step } from '../../../core/scenario/model.ts';
 import { isPluginSpan } from '../../../core/scenario/plugin-span.ts';
-import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
+import {
+  type CommandProgram,
+  commandPrograms,
+  hasImage,
+} from '../../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { CANNOT_RUN } from '../../../core/simulator/host/records/gaps.ts';
 import type { RecordOf, TraceRecord } from '../../../core/simulator/kernel/trace.ts';
@@ -19,6 +23,7 @@ import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { StepScope } from '../../../core/timeline/step-scope.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { SHORT_WATCH_US } from '../../../core/timeline/watch/durations.ts';
+import type { ClusterImages } from '../members/containers/cluster-images.ts';
 import { type MemberStates, processOf } from '../members/member-states.ts';
 import { memberExited } from '../rules/member-exited.ts';
 import { mayExpectExits } from './expected-exits.ts';
@@ -26,6 +31,9 @@ import type { MemberExits } from './member-exits.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
 const PROBATION_US = 2_000_000;
+/** The words with which tools fail to change their user, or the owner of a file. */
+const USER_ERROR =
+  /chown|ownership|set(res?|e)?[ug]id|(set|init)groups|gosu|su-exec|setpriv|switch(ing)? to/i;
 
 /** Observes each client whose command the shell cannot find or execute. */
 export function observeUnusableClients({ timeline, scenario, view, observe }: TimelineRun): void {
@@ -89,10 +97,15 @@ function watchRestartedMembers(
  * If a later check may expect the exit of a member without states, the failure waits until the run would otherwise
  * pass, or a step fails.
  */
-export function failOnExitAtStart(timelineRun: TimelineRun, exits: MemberExits): RunObserver {
-  const monitor = new StartMonitor(timelineRun, exits);
+export function failOnExitAtStart(
+  timelineRun: TimelineRun,
+  exits: MemberExits,
+  images: ClusterImages,
+): RunObserver {
+  const monitor = new StartMonitor(timelineRun, exits, images);
 
   timelineRun.timeline.on(EVENT_KIND.state, (record) => monitor.onState(record));
+  timelineRun.timeline.on('node/quit', (record) => monitor.onQuit(record));
   timelineRun.timeline.on(EVENT_KIND.exited, (record) => monitor.onExit(record));
   timelineRun.timeline.on('node/crashed', (record) => monitor.onCrash(record));
 
@@ -109,12 +122,18 @@ class StartMonitor {
   private readonly postponed: { readonly exit: TraceRecord; readonly reason: FailureReason }[] = [];
   /** The path of the current step if it is a plugin's setup step, and undefined during any other step. */
   private startingStep: string | undefined;
+  /** The processes that a restart policy starts again. */
+  private readonly restarted = new Set<string>();
+  private readonly quitMembers = new Set<string>();
+  /** The last error line of each process that has crashed. */
+  private readonly errorLines = new Map<string, string>();
   private isInSetup = false;
   private hasActed = false;
 
   constructor(
     private readonly timelineRun: TimelineRun,
     private readonly exits: MemberExits,
+    private readonly images: ClusterImages,
   ) {}
 
   onStepBegin(step: Step, { setup, path }: StepScope): void {
@@ -132,10 +151,24 @@ class StartMonitor {
       this.probationEndsUs.set(processOf(record), record.time + PROBATION_US);
   }
 
+  /** A command that cannot be run would only be restarted until the setup times out. */
+  onQuit(record: RecordOf<'node/quit'>): void {
+    const { supervisor, view } = this.timelineRun;
+    const [role, status] = [String(record.data.role), Number(record.data.status)];
+    const host = view.hostOf(record.lane);
+    this.quitMembers.add(processOf(record));
+
+    if (supervisor.memberRestarts.covers(host, role, status) && !CANNOT_RUN.includes(status))
+      this.restarted.add(processOf(record));
+  }
+
   onExit(record: RecordOf<typeof EVENT_KIND.exited>): void {
     const { scenario, view } = this.timelineRun;
     const program = this.programNamed(record.data.program);
-    if (!program || this.startingStep === undefined) return;
+    const isComposed = program?.command.image?.compose !== undefined;
+    const hasFinished =
+      isComposed && record.data.code === 0 && this.quitMembers.has(processOf(record));
+    if (!program || (this.startingStep === undefined && !(this.isInSetup && hasFinished))) return;
 
     // Skip a workload's adapter, since the workload itself reports the adapter's exit and output.
     const adapter = scenario.cluster.programs?.find(({ workload }) => workload)?.workload?.adapter;
@@ -143,11 +176,14 @@ class StartMonitor {
 
     const { code } = record.data;
     const message = msg`[member-exited-at-start] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(code)} before the timeline began`;
-    const hint = msg`[command-stays-in-foreground] The command must keep running in the foreground.`;
+    const hint = isComposed
+      ? msg`[declare-job] If it is a one-shot job, give it \`job: true\` under \`services\` in the cluster file.`
+      : msg`[command-stays-in-foreground] The command must keep running in the foreground.`;
     this.failOrPostpone(program, record, message, code === 0 ? hint : undefined);
   }
 
   onCrash(record: RecordOf<'node/crashed'>): void {
+    this.errorLines.set(processOf(record), String(record.data.error));
     if (this.startingStep !== undefined || !this.isFailedStart(record)) return;
 
     const { role, status } = record.data;
@@ -158,7 +194,7 @@ class StartMonitor {
 
   private isFailedStart(crash: RecordOf<'node/crashed'>): boolean {
     const { role, status } = crash.data;
-    // A converted Compose file starts its members in a stage of its own, to keep their order.
+    // The steps that start containers in the order of their dependencies are no plugin's.
     if (this.isInSetup && this.programNamed(role)?.command.image) return true;
 
     const endUs = this.probationEndsUs.get(processOf(crash));
@@ -182,26 +218,40 @@ class StartMonitor {
   }
 
   private failOrPostpone(
-    { command, states }: CommandProgram,
+    program: CommandProgram,
     exit: TraceRecord,
     message: Text,
     hint?: Text,
   ): void {
-    const isUserChosen = command.image && command.image.user === undefined;
-    const userHint = msg`[one-user-in-image] If it failed to change its user or a file's owner, set \`user\` to the user that runs the service: a container has only one here.`;
+    if (this.restarted.has(processOf(exit))) return;
+
+    const { command, states } = program;
     const reason = {
       kind: 'expectation',
       message,
       at: command.at,
       step: this.startingStep,
       about: exit,
-      hint: hint ?? (isUserChosen ? userHint : undefined),
+      hint: hint ?? this.userHint(program, exit),
     };
 
     const hasRun = !CANNOT_RUN.includes(Number(exit.data.status ?? exit.data.code));
-    const mayBeExpected = hasRun && !states && mayExpectExits(this.timelineRun.scenario);
+    const mayBeExpected =
+      hasRun && !states && !command.image?.compose && mayExpectExits(this.timelineRun.scenario);
     if (mayBeExpected) this.postponed.push({ exit, reason });
     else this.timelineRun.fail(reason);
+  }
+
+  private userHint(program: CommandProgram, exit: TraceRecord): Text | undefined {
+    const error = this.errorLines.get(processOf(exit)) ?? '';
+    if (!hasImage(program) || !USER_ERROR.test(error)) return undefined;
+
+    const host = this.timelineRun.view.hostOf(exit.lane);
+    const { hasSeveralUsers, service } = this.images.onHost(program, host);
+    if (hasSeveralUsers) return undefined;
+    return service
+      ? msg`[get-subordinate-ids] Its image needs several users, and you have no subordinate ids. Install \`uidmap\`, and run \`sudo usermod --add-subuids 100000-165535 --add-subgids 100000-165535 $USER\`. Or set \`user\` to the user that runs the service.`
+      : msg`[one-user-in-image] If it failed to change its user or a file's owner, set \`user\` to the user that runs the service: a container has only one here.`;
   }
 
   private programNamed(name: unknown): CommandProgram | undefined {

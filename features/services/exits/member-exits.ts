@@ -1,6 +1,6 @@
 /**
- * The members that have exited although no step has stopped them, and whether a check has expected it. The stand-in
- * (core/simulator/host/outside/stand-ins.ts) tells such an exit from one that a signal has asked for.
+ * The members that have exited although no step has stopped them and no policy restarts them, and whether a check has
+ * expected it. The stand-in (core/simulator/host/outside/stand-ins.ts) tells such an exit from one that a signal has asked for.
  */
 
 import { unique } from '../../../core/base/util/lists.ts';
@@ -78,10 +78,19 @@ export class MemberExits implements RunObserver {
   }
 
   private onQuit(record: TraceRecord): void {
-    const { scenario, view } = this.timelineRun;
+    const { scenario, view, supervisor } = this.timelineRun;
     const program = commandPrograms(scenario.cluster).find(
       ({ name }) => name === record.data.role,
     )!;
+    if (
+      supervisor.memberRestarts.covers(
+        view.hostOf(record.lane),
+        program.name,
+        Number(record.data.status),
+      )
+    )
+      return;
+
     const process = view
       .running(program.name, view.hostOf(record.lane))
       .find(({ pid }) => pid === record.pid)!;

@@ -1,37 +1,52 @@
-/** Accounts for every key of a service, so that none is ignored silently. */
+/** Accounts for every key of a service: it is honoured, has no effect, is refused, or makes a run UNKNOWN. */
 
 import type { Span } from '../../../core/plugin/values/source.ts';
-import { isKnownKey, reportUnknownKey } from '../../compose/keys/known.ts';
+import type { DoubtfulKey } from '../../../core/scenario/cluster-model.ts';
+import { isKnownKey, reportBadValue, reportUnknownKey } from '../../compose/keys/known.ts';
 import type { ComposeService } from '../../compose/service.ts';
-import type { RemarkCode } from './remarks.ts';
-import type { Conversion } from './service.ts';
+import { THIS_PLATFORM } from '../../machine/images/manifest.ts';
+import { signalNumber } from '../../machine/tools/signals.ts';
+import type { Reading } from './service.ts';
 
-const CONVERTED = words(`command configs container_name depends_on deploy domainname entrypoint
-  env_file environment extends healthcheck hostname image links net network_mode networks profiles scale
-  secrets tmpfs user volumes working_dir`);
+const HONOURED =
+  words(`command configs container_name depends_on deploy deploy.restart_policy domainname
+  entrypoint env_file environment expose extends healthcheck hostname image init links net network_mode networks
+  ports profiles read_only restart scale secrets shm_size stdin_open stop_grace_period stop_signal tmpfs umask user
+  volumes working_dir`);
 
-/** These change nothing that a member can observe. */
-const WITHOUT_EFFECT = words(`annotations attach develop dockerfile expose init label_file labels
-  log_driver log_opt logging pull_policy pull_refresh_after stdin_open`);
+/** These change nothing that a container can observe. Outside of a swarm, Compose ignores those under `deploy`. */
+const WITHOUT_EFFECT =
+  words(`annotations attach build develop dockerfile label_file labels log_driver log_opt
+  logging pull_policy pull_refresh_after deploy.endpoint_mode deploy.labels deploy.mode deploy.placement
+  deploy.rollback_config deploy.update_config`);
 
-/** Any other key that is not converted gets the plain remark. */
-const KEYS_BY_REMARK: Partial<Record<RemarkCode, string[]>> = {
-  dropped: ['ports'],
-  'not-built': ['build'],
-  'no-restarts': words('restart deploy.restart_policy'),
-  'no-privileges': words('privileged cap_add devices group_add sysctls'),
-  'no-limits': words('ulimits mem_limit memswap_limit cpus shm_size pids_limit deploy.resources'),
-  'no-dns': words('dns dns_search dns_opt extra_hosts external_links'),
+/** Whether the key says nothing that is not honoured. */
+const HONOURED_IF: Readonly<Record<string, (service: ComposeService) => boolean>> = {
+  cap_add: ({ extraCapabilities }) => extraCapabilities.length === 0,
+  extra_hosts: ({ networks }) =>
+    networks.allExtraHosts.every(({ address }) => address !== 'host-gateway'),
+  platform: ({ platform }) => [THIS_PLATFORM, 'linux'].includes(platform ?? ''),
+  security_opt: ({ confinements }) => confinements.length === 0,
 };
 
-const NETWORK_KEYS = words('aliases ipv4_address');
+const NEEDS: Readonly<Record<string, DoubtfulKey['needs']>> = {
+  cap_drop: 'several-users',
+  group_add: 'several-users',
+  ulimits: 'limits',
+};
+
+const RESTRICTION =
+  /^(blkio_config|cap_drop|cpu.*|deploy\.resources|mem.*|oom_.*|pids_limit|security_opt|storage_opt)$/;
+const HONOURED_NETWORK_KEYS = words('aliases ipv4_address priority gw_priority');
 
 /** Without these, the service would be another one. */
 const REFUSED: Readonly<Record<string, string>> = {
-  volumes_from: 'shares files between services',
+  volumes_from: "takes another container's volumes, which only its image could name",
   pre_start: 'runs another container before the service',
   post_start: 'runs a command in the container after each start',
+  pre_stop: 'runs a command in the container before each stop',
   provider: 'leaves the service to another program',
+  models: 'needs the models of a container engine',
   use_api_socket: 'needs a container engine',
 };
 
@@ -39,28 +54,30 @@ function words(text: string): string[] {
   return text.split(/\s+/);
 }
 
-export function checkKeys(service: ComposeService, conversion: Conversion): void {
-  const { project, remarks } = conversion;
+export function checkKeys(service: ComposeService, reading: Reading): void {
+  const { project, remarks } = reading;
 
   for (const key of [...service.keys, ...service.deployKeys]) {
-    const { name } = key;
-    if (key.isExtension || CONVERTED.includes(name) || WITHOUT_EFFECT.includes(name)) continue;
+    const { name, at } = key;
+    if (key.isExtension || HONOURED.includes(name) || WITHOUT_EFFECT.includes(name)) continue;
 
-    const { at, isTurnedOff } = key;
-    if (Object.hasOwn(REFUSED, name)) refuse(conversion, name, REFUSED[name]!, key.valueAt);
-    else if (!isKnownKey(name.split('.')[0]!)) reportUnknownKey(project.input, name, at);
-    else if (!isTurnedOff) remarks.push({ code: remarkFor(name), subject: name, at });
+    if (!isKnownKey(name.split('.')[0]!)) reportUnknownKey(project.input, name, at);
+    else if (key.isTurnedOff || HONOURED_IF[name]?.(service)) continue;
+    else if (REFUSED[name]) refuse(reading, service, name, REFUSED[name], key.valueAt);
+    else doubt(reading, service, name, at);
   }
 
   const { mode, options } = service.networks;
-  if (mode && !['bridge', 'default'].includes(mode.name ?? '')) {
+  if (mode && !['bridge', 'default', 'none'].includes(mode.name ?? '')) {
     const why = 'gives the service no network of its own, so no fault could cut it off';
-    refuse(conversion, `network_mode: ${mode.name}`, why, mode.at);
+    refuse(reading, service, `network_mode: ${mode.name}`, why, mode.at);
   }
 
   service.reportInvalidValues();
-  for (const { name, at } of options)
-    if (!NETWORK_KEYS.includes(name)) remarks.push({ code: 'ignored', subject: name, at });
+  if (service.stopSignal && !signalNumber(service.stopSignal))
+    reportBadValue(project.input, 'a signal, such as `SIGINT`', service.key('stop_signal').valueAt);
+  for (const { name, at, isExtension } of options)
+    if (!isExtension && !HONOURED_NETWORK_KEYS.includes(name)) doubt(reading, service, name, at);
 
   if (service.isCommandCut) {
     const { name, at } = service.key(service.has('command') ? 'command' : 'entrypoint');
@@ -68,21 +85,33 @@ export function checkKeys(service: ComposeService, conversion: Conversion): void
   }
 }
 
-function remarkFor(key: string): RemarkCode {
-  const [code] = Object.entries(KEYS_BY_REMARK).find(([, keys]) => keys.includes(key)) ?? [];
-  return (code as RemarkCode | undefined) ?? 'ignored';
+export function refuse(
+  { project }: Reading,
+  { name }: ComposeService,
+  field: string,
+  why: string,
+  at: Span,
+): undefined {
+  return project.input.report('import/unconvertible', { field, why, name }, at);
 }
 
-export function refuse({ project }: Conversion, field: string, why: string, at: Span): undefined {
-  return project.input.report('import/unconvertible', { field, why }, at);
-}
+/** Makes every run UNKNOWN, unless the user has settled the key. */
+export function doubt(
+  { additions, doubtfulKeys }: Reading,
+  { name: service }: ComposeService,
+  key: string,
+  at: Span,
+): undefined {
+  const id = `${service}.${key}`;
+  if (additions.isSettled(id)) return;
 
-/** Hosts that Compose keeps apart would reach each other. */
-export function checkNetworks(services: readonly ComposeService[], { remarks }: Conversion): void {
-  for (const service of services.filter((candidate) => candidate.has('networks'))) {
-    const isApart = ({ networks }: ComposeService) =>
-      !networks.attached.some((key) => service.networks.attached.includes(key));
-    if (services.some(isApart))
-      remarks.push({ code: 'one-network', subject: 'networks', at: service.key('networks').at });
-  }
+  const needs = NEEDS[key];
+  doubtfulKeys.push({
+    id,
+    service,
+    key,
+    at,
+    isRestriction: RESTRICTION.test(key),
+    ...(needs && { needs }),
+  });
 }

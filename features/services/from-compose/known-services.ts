@@ -4,27 +4,26 @@
  */
 
 import { join, posix } from 'node:path';
+import { parse } from 'yaml';
 import { unique } from '../../../core/base/util/lists.ts';
+import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
+import { starterCluster } from '../starters.ts';
 import type { RemarkCode } from './remarks.ts';
 import {
   argvOfService,
-  type Conversion,
-  type ConvertedService,
   hostNames,
+  type Plain,
+  type PlannedService,
+  type Reading,
   repositoryName,
 } from './service.ts';
-import { joinCommand, type Plain } from './settings.ts';
-
-/** The `programs` of the project that `init --cluster NAME` writes. */
-export type StarterPrograms = (name: string) => Readonly<Record<string, Plain>>;
 
 export interface Members {
-  readonly services: readonly ConvertedService[];
+  readonly services: readonly PlannedService[];
   /** For each service: see {@link describingText}. */
   readonly texts: readonly string[];
   /** The same for the whole project, since a job may be what joins the members. */
   readonly projectText: string;
-  readonly starter: StarterPrograms;
 }
 
 export interface KnownSetup {
@@ -35,7 +34,7 @@ export interface KnownSetup {
   /** The programs that the workload and `forming` run, by name. */
   readonly clients?: Readonly<Record<string, Plain>>;
   /** The service whose variables the clients need. */
-  readonly loginOf?: ConvertedService | undefined;
+  readonly loginOf?: PlannedService | undefined;
   /** Commands for a client's host, after which the service takes writes. */
   readonly forming?: readonly string[];
   readonly remark?: RemarkCode | undefined;
@@ -46,7 +45,7 @@ export interface KnownService {
   readonly image: RegExp;
   /** Matches a command that starts the server. Other services may use the image for its tools. */
   readonly server: RegExp;
-  /** The signs of a setup that `init` cannot follow, by the remark that says so. */
+  /** The signs of a setup that Quorate cannot follow, by the remark that says so. */
   readonly obstacles: Partial<Record<RemarkCode, RegExp>>;
   /** Returns a remark if it cannot follow how the members are set up. */
   setUp(members: Members): KnownSetup | RemarkCode;
@@ -61,7 +60,7 @@ const ETCD: KnownService = {
     login: /ETCD_ROOT_PASSWORD/,
     quiet: /log.level\W+(warn|error)|log.outputs/i,
   },
-  setUp({ texts, starter }) {
+  setUp({ texts }) {
     const port = commonValue(texts, /listen.client.urls\W+http:\/\/\S*?:(\d+)/i, '2379');
     if (port === undefined) return 'several-ports';
 
@@ -86,7 +85,7 @@ const SENTINEL: KnownService = {
   image: /^redis(-sentinel)?$/,
   server: /--sentinel\b|(^|[\s/])redis-sentinel\s/,
   obstacles: { tls: /tls-port/, login: /requirepass|SENTINEL_PASSWORD/ },
-  setUp({ texts, starter }) {
+  setUp({ texts }) {
     const port = commonValue(texts, REDIS_PORT, '26379');
     if (port === undefined) return 'several-ports';
 
@@ -100,10 +99,10 @@ const REDIS: KnownService = {
   image: /^redis$/,
   server: /redis-server|^\S+\.conf\b/,
   obstacles: { tls: /tls-port|REDIS_TLS/, login: /aclfile/, sharded: /cluster-enabled yes/ },
-  setUp({ services, texts, projectText, starter }) {
+  setUp({ services, texts, projectText }) {
     // A password that is only in a file stays there.
     const commands = services.map((service) => argvOfService(service).join(' '));
-    const password = commonValue(commands, /--requirepass (\$\{\{\S+\}\}|(?!--)[^\s$'"]+)/, '');
+    const password = commonValue(commands, /--requirepass ((?!--)[^\s$'"]+)(?!\S)/, '');
     if (!password && mentions(texts, /requirepass|REDIS_PASSWORD/)) return 'login';
 
     const port = commonValue(texts, REDIS_PORT, '6379');
@@ -131,7 +130,7 @@ const POSTGRES: KnownService = {
   image: /^postgres$/,
   server: /(^|[\s/;])postgres(\s+-|\s*$|\s*["';\n])/,
   obstacles: { login: /POSTGRES_\w+_FILE|POSTGRESQL_/, quiet: /logging_collector\W+on/ },
-  setUp({ services, texts, starter }) {
+  setUp({ services, texts }) {
     const port = commonValue(texts, /(?:PGPORT=|-c port=|^port = )(\d+)/m, '5432');
     if (port === undefined) return 'several-ports';
 
@@ -168,7 +167,7 @@ const MONGODB: KnownService = {
     sharded: /--(shard|config)svr/,
     quiet: /--logpath/,
   },
-  setUp({ services, texts, projectText, starter }) {
+  setUp({ services, texts, projectText }) {
     const replicaSet = commonValue(texts, /(?:--replSet[ =]|replSetName: *)["']?([\w-]+)/, '');
     const port = commonValue(texts, /(?:--port[ =]|^ +port: *)(\d+)/m, '27017');
     if (!replicaSet) return 'not-replicated';
@@ -210,10 +209,7 @@ const MONGODB: KnownService = {
 /** A Sentinel's command may match Redis's pattern too, so it comes first. */
 const KNOWN_SERVICES = [ETCD, SENTINEL, REDIS, POSTGRES, MONGODB];
 
-export function findKnownService(
-  service: ConvertedService,
-  text: string,
-): KnownService | undefined {
+export function findKnownService(service: PlannedService, text: string): KnownService | undefined {
   const repository = repositoryName(service.image);
   const argv = argvOfService(service);
   const isDefaultServer = argv.length === 0 || argv[0]!.startsWith('-');
@@ -228,36 +224,39 @@ export function setUpKnownService(kind: KnownService, members: Members): KnownSe
 
   const [obstacle] =
     Object.entries(kind.obstacles).find(([, sign]) => mentions(members.texts, sign)) ?? [];
-  const starter: StarterPrograms = (name) => withOwnCollection(members.starter(name));
-  return (obstacle as RemarkCode | undefined) ?? kind.setUp({ ...members, starter });
+  return (obstacle as RemarkCode | undefined) ?? kind.setUp(members);
 }
 
-/** The starters write to a table or key `items`, which the user's application may have too. */
-function withOwnCollection<T>(programs: T): T {
-  return JSON.parse(JSON.stringify(programs).replace(/\bitems\b/g, 'quorate_items'));
+/** The `programs` of `init --cluster NAME`. They write to a table or key `items`, which the user's application may have too. */
+function starter(name: string): Readonly<Record<string, Plain>> {
+  return parse(starterCluster(name).replace(/\bitems\b/g, 'quorate_items')).programs;
+}
+
+/** The inverse of `splitCommand`. */
+export function joinCommand(words: readonly string[]): string {
+  return words.map((word) => (/^[\w./-]+$/.test(word) ? word : singleQuoted(word))).join(' ');
 }
 
 /** A service's command, its variables, and the mounted files that they name. It is only searched, never written. */
-export function describingText(
-  service: ConvertedService,
-  { project, secrets }: Conversion,
-): string {
-  const argv = [...argvOfService(service), ...(service.healthcheck?.argv ?? [])];
-  const line = secrets.fill(argv.join(' '));
+export function describingText(service: PlannedService, { project }: Reading): string {
+  const { healthcheck, volumes, workdir = '/', variables } = service.settings;
+  const line = [...argvOfService(service), ...(healthcheck?.test?.slice(1) ?? [])].join(' ');
   const words = line.split(/[\s"';=]+/);
-  const namedFiles = service.volumes.flatMap(({ source, target }) =>
+
+  const files = volumes.flatMap(({ source, target, inline, store }) =>
     words.flatMap((word) => {
-      const inside = posix.relative(target, posix.resolve(service.workdir ?? '/', word));
-      const isMounted = word === posix.basename(target) || !inside.startsWith('..');
-      return source && isMounted ? join(source, inside.startsWith('..') ? '' : inside) : [];
+      const inside = posix.relative(target, posix.resolve(workdir, word));
+      if (word !== posix.basename(target) && inside.startsWith('..')) return [];
+
+      const path =
+        source && join(source, store?.subpath ?? '', inside.startsWith('..') ? '' : inside);
+      return inline?.content ?? (path && project.input.text(path)) ?? [];
     }),
   );
-
-  const files = unique([...namedFiles, ...service.envFiles]).map(
-    (path) => project.input.text(path) ?? '',
+  const assignments = Object.entries(variables).flatMap((pair) =>
+    pair[1] === null ? [] : pair.join('='),
   );
-  const variables = Object.entries(service.env).map((pair) => secrets.fill(pair.join('=')));
-  return [line, ...variables, ...files.map(withoutComments)].join('\n');
+  return [line, ...assignments, ...unique(files).map(withoutComments)].join('\n');
 }
 
 function withoutComments(text: string): string {

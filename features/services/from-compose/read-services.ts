@@ -1,201 +1,159 @@
 /** Reads the services that `docker compose up` would start. */
 
-import { existsSync } from 'node:fs';
-import { unique } from '../../../core/base/util/lists.ts';
-import { isSameJson } from '../../../core/base/util/records.ts';
+import type { ServiceSettings, VolumePlan } from '../../../core/plugin/declarations/containers.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { IMAGE_NAME } from '../../../core/scenario/image-references.ts';
 import { CONDITIONS } from '../../compose/keys/dependencies.ts';
 import { TEST_FORMS } from '../../compose/keys/healthcheck.ts';
-import { checkChoice, type ServiceKey } from '../../compose/keys/known.ts';
+import { checkChoice, reportBadValue } from '../../compose/keys/known.ts';
 import type { ComposeService } from '../../compose/service.ts';
 import { replicaNames, validHostName } from '../../source-files/host-names.ts';
-import { checkKeys, checkNetworks, refuse } from './keys.ts';
+import { checkKeys } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
-import type {
-  ComposeHost,
-  Conversion,
-  ConvertedService,
-  Dependency,
-  Healthcheck,
-} from './service.ts';
-import { checkSharedVolumes, readVolumes } from './volumes.ts';
+import { type Dependency, freeName, type PlannedService, type Reading } from './service.ts';
+import { readVolumes } from './volumes.ts';
 
 const JOB_NAME =
   /(^|[-_.])(init|initiali[sz]e|initiate|setup|bootstrap|migrate|migrations?|seed|create)($|[-_.\d])/i;
-const HAS_PLACEHOLDER = 'contains `${{`, which begins a placeholder in a cluster file';
-const NO_REFERENCE =
-  'has a private value to which a cluster file cannot refer: one that Compose splits into words, or one from another file than .env';
 
-/** Reports what stops the conversion to the project's input. @throws TooManyHosts */
-export function readServices(conversion: Conversion): ConvertedService[] {
-  const { project, remarks } = conversion;
+/** @throws TooManyHosts */
+export function readServices(reading: Reading): PlannedService[] {
+  const active = activeServices(reading);
+  for (const service of active) checkKeys(service, reading);
+
+  const takenHosts: string[] = [];
+  const placementOf = (service: ComposeService) => ({
+    hosts: hostsOf(service, active).map((host) => freeName(host, takenHosts)),
+    isJob: reading.additions.of(service.name).isJob ?? isJob(service, active, reading),
+  });
+  const placements = new Map(active.map((service) => [service, placementOf(service)]));
+  const volumes = readVolumes(placements, reading);
+  const dependencies = new Map(
+    active.map((service) => [service, readDependencies(service, active, reading)]),
+  );
+
+  return active.map((service) => {
+    const { name, nameAt: at } = service;
+    const awaitsHealth = (dependency: Dependency) =>
+      dependency.service === name && dependency.condition === 'service_healthy';
+    const awaitedBy = active
+      .filter((other) => dependencies.get(other)!.some(awaitsHealth))
+      .map((other) => other.name);
+
+    return {
+      definition: service,
+      name,
+      at,
+      image: readImage(service, reading),
+      ...placements.get(service)!,
+      settings: { ...readSettings(service, volumes.get(service)!, reading), awaitedBy },
+      dependencies: dependencies.get(service)!,
+    };
+  });
+}
+
+function activeServices({ project, additions, remarks }: Reading): ComposeService[] {
   const active: ComposeService[] = [];
   for (const service of project.services) {
     const { name, nameAt: at } = service;
     if (!service.isWellFormed)
       project.input.report('import/syntax', { why: `\`${name}\` is no map` }, at);
     else if (!service.isActive) remarks.push({ code: 'inactive', subject: name, at });
-    else if (service.replicas !== 0) active.push(service);
+    else if (service.replicas !== 0 && !additions.removed.includes(name)) active.push(service);
   }
-
-  for (const service of active) checkKeys(service, conversion);
-  checkNetworks(active, conversion);
-  checkSharedVolumes(active, conversion);
-
-  return active.map((service) => readService(service, active, conversion));
+  return active;
 }
 
-function readService(
-  service: ComposeService,
-  active: readonly ComposeService[],
-  conversion: Conversion,
-): ConvertedService {
-  const { name, nameAt: at } = service;
-  const [entrypoint, command] = (['entrypoint', 'command'] as const).map((key) =>
-    service.has(key) ? readWords(service, key, (read) => read[key]!, conversion) : undefined,
-  );
-  const argv = [...(entrypoint ?? []), ...(command ?? [])].map((word) =>
-    conversion.secrets.fill(word),
-  );
-  if (validHostName(name) === `host-${name}`)
-    conversion.remarks.push({ code: 'renamed', subject: name, at });
-
-  return {
-    name,
-    at,
-    secretFiles: service.grants('secrets').flatMap(({ file }) => file?.path ?? []),
-    image: service.requireImage(),
-    hosts: hostsOf(service, conversion),
-    entrypoint,
-    command,
-    user: service.user,
-    workdir: service.workingDirectory,
-    env: readEnvironment(service, conversion),
-    envFiles: readEnvFiles(service, conversion),
-    volumes: readVolumes(service, argv, conversion),
-    healthcheck: readHealthcheck(service, conversion),
-    dependencies: readDependencies(service, active, conversion),
-    isJob: isJob(service, active, conversion),
-  };
+function readImage(service: ComposeService, { project }: Reading): string {
+  const problemCount = project.input.problems.length;
+  const image = service.requireImage();
+  if (project.input.problems.length === problemCount && !IMAGE_NAME.test(image))
+    reportBadValue(project.input, 'the name of an image', service.bodyAt);
+  return image;
 }
 
-/** Reads the words of a service's key, with references in the place of the values of .env. */
-function readWords(
-  service: ComposeService,
-  key: ServiceKey,
-  read: (service: ComposeService) => string[],
-  conversion: Conversion,
-): string[] {
-  const { secrets } = conversion;
-  const plain = read(service);
-  const referring = read(secrets.withReferences(service));
-  const filled = referring.map((word) => secrets.fill(word));
-
-  if (plain.some((word) => word.includes('${{')))
-    refuse(conversion, key, HAS_PLACEHOLDER, service.key(key).valueAt);
-  else if (!isSameJson(filled, plain))
-    refuse(conversion, key, NO_REFERENCE, service.key(key).valueAt);
-  return referring;
-}
-
-/** A host is named after `hostname`, which the service may compare with its configuration. */
-function hostsOf(service: ComposeService, { project }: Conversion): ComposeHost[] {
+/** A host is named after `hostname`, by which the service's own configuration knows it. */
+function hostsOf(service: ComposeService, active: readonly ComposeService[]): string[] {
   const { name, networks, replicas } = service;
-  const names = networks.names.map(validHostName);
-  const containerName = (replica: number) => validHostName(service.generatedName(replica));
-
-  if (replicas !== 1)
-    return replicaNames(names[0]!, replicas, 1).map((replica, at) => ({
-      name: replica,
-      aliases: [...names, containerName(at + 1)],
-      ip: undefined,
-    }));
+  if (replicas !== 1) return replicaNames(validHostName(name), replicas, 1);
 
   const { hostname } = networks;
-  const isShared = project.services.some(
+  const isShared = active.some(
     (other) => other !== service && [other.name, other.networks.hostname].includes(hostname),
   );
-  const hostName = validHostName(hostname && !isShared ? hostname : name);
-
-  const isMentioned = [...project.files].some((file) =>
-    project.input.text(file)?.includes(containerName(1)),
-  );
-  const aliases = unique([...names, ...(isMentioned ? [containerName(1)] : [])]);
-  const ip = networks.fixedAddress;
-  return [{ name: hostName, aliases: aliases.filter((alias) => alias !== hostName), ip }];
+  return [validHostName(hostname && !isShared ? hostname : name)];
 }
 
-function readEnvironment(service: ComposeService, conversion: Conversion): Record<string, string> {
-  for (const [name, variable] of service.environment)
-    if (!variable) conversion.project.unset.add(name);
+function readSettings(
+  service: ComposeService,
+  volumes: readonly VolumePlan[],
+  reading: Reading,
+): ServiceSettings {
+  const {
+    name,
+    entrypoint,
+    command,
+    user,
+    healthcheck,
+    stopSignal,
+    stopGraceMs,
+    process,
+    ports: declared,
+  } = service;
+  const [form] = healthcheck.test;
+  if (form !== undefined) checkChoice(reading.project.input, form, TEST_FORMS, healthcheck.testAt);
 
-  const assignmentsOf = ({ environment }: ComposeService) =>
-    [...environment].flatMap(([name, variable]) => (variable ? `${name}=${variable.value}` : []));
-  const assignments = readWords(service, 'environment', assignmentsOf, conversion);
-  return Object.fromEntries(assignments.map((text) => text.split(/=(.*)/s, 2)));
-}
-
-function readEnvFiles({ envFiles }: ComposeService, conversion: Conversion): string[] {
-  return envFiles.flatMap((file) => {
-    if (file.isRaw)
-      return refuse(conversion, 'format: raw', 'is another syntax for variables', file.at) ?? [];
-
-    const { path } = file;
-    if (path !== undefined && existsSync(path)) return path;
-
-    const facts = { field: 'env_file', path: file.writtenPath };
-    if (file.isRequired) conversion.project.input.report('import/missing-file', facts, file.at);
-    return [];
-  });
-}
-
-function readHealthcheck(service: ComposeService, conversion: Conversion): Healthcheck | undefined {
-  const { project, remarks } = conversion;
-  const check = service.healthcheck;
-  if (!service.has('healthcheck') || check.isDisabled) return undefined;
-
-  const testOf = ({ healthcheck }: ComposeService) => healthcheck.test;
-  const [form, ...words] = readWords(service, 'healthcheck', testOf, conversion);
-  if (form === undefined)
-    remarks.push({
-      code: 'image-healthcheck',
-      subject: 'healthcheck',
-      at: service.key('healthcheck').at,
-    });
-  else checkChoice(project.input, form, TEST_FORMS, check.testAt);
-  if (words.length === 0) return undefined;
-
-  const { intervalMs, retries, timeoutMs, startPeriodMs } = check;
+  const { ports = declared.length > 0 ? declared : undefined } = reading.additions.of(name);
   return {
-    argv: form === 'CMD' ? words : ['sh', '-c', words.join(' ').trim()],
-    timeoutMs,
-    patienceMs: startPeriodMs + retries * intervalMs,
+    name,
+    entrypoint,
+    command,
+    user,
+    workdir: service.workingDirectory,
+    envFiles: [],
+    variables: readVariables(service, reading),
+    volumes,
+    healthcheck: healthcheck.settings,
+    ...(ports && { ports }),
+    stopSignal,
+    stopGraceMs,
+    process,
   };
+}
+
+/** A variable of `environment` that gets no value also removes the image's. */
+function readVariables(
+  service: ComposeService,
+  { project }: Reading,
+): ServiceSettings['variables'] {
+  const { variables, missingFiles } = service.readAllVariables();
+  for (const { writtenPath: path, at } of missingFiles)
+    project.input.report('import/missing-file', { field: 'env_file', path }, at);
+
+  const removed = [...service.environment].flatMap(([name, variable]) =>
+    variable ? [] : [[name, null]],
+  );
+  const values = [...variables].map(([name, { value }]) => [name, value]);
+  return Object.fromEntries([...removed, ...values]);
 }
 
 function readDependencies(
   { dependencies }: ComposeService,
   active: readonly ComposeService[],
-  { project: { input, services }, remarks }: Conversion,
+  { project: { input, services } }: Reading,
 ): Dependency[] {
   const activeNames = active.map(({ name }) => name);
 
   return dependencies.flatMap((dependency) => {
-    const { service: name, at } = dependency;
+    const { service: name, at, condition } = dependency;
     const isStarted = services.some((other) => other.name === name && other.isActive);
     if (!isStarted && dependency.isRequired)
       input.report('import/unknown-dependency', { name }, at, didYouMean(name, activeNames));
-
-    const { condition } = dependency;
     if (condition) checkChoice(input, condition.name, CONDITIONS, condition.at);
 
-    const awaited = active.find((other) => other.name === name);
-    if (!awaited) return [];
-
-    const waitsUntilHealthy = condition?.name === 'service_healthy';
-    if (waitsUntilHealthy && !awaited.has('healthcheck'))
-      remarks.push({ code: 'image-healthcheck', subject: name, at: condition.at });
-    return { service: name, waitsUntilHealthy };
+    return activeNames.includes(name)
+      ? { service: name, condition: condition?.name ?? 'service_started' }
+      : [];
   });
 }
 
@@ -203,7 +161,7 @@ function readDependencies(
 function isJob(
   service: ComposeService,
   active: readonly ComposeService[],
-  { remarks }: Conversion,
+  { remarks }: Reading,
 ): boolean {
   const { name } = service;
   if (active.some((other) => other.awaitsCompletionOf(name))) return true;

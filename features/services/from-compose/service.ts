@@ -1,65 +1,63 @@
-/** A service of a Compose file, as the conversion needs it. */
+/** A service of a Compose file, on its way into a cluster. */
 
-import type { VolumePlan } from '../../../core/plugin/declarations/programs.ts';
+import type { ServiceSettings } from '../../../core/plugin/declarations/containers.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
+import type { DoubtfulKey } from '../../../core/scenario/cluster-model.ts';
 import type { ComposeProject } from '../../compose/project.ts';
+import type { ComposeService } from '../../compose/service.ts';
+import type { Additions } from './additions.ts';
 import type { Remark } from './remarks.ts';
-import type { DotenvSecrets } from './secrets.ts';
 
-export interface Conversion {
+/** Data that becomes a part of a cluster file. */
+export type Plain = Readonly<Record<string, unknown>>;
+
+/** One reading of a project. Its problems go to the project's input. */
+export interface Reading {
   readonly project: ComposeProject;
-  readonly secrets: DotenvSecrets;
+  readonly additions: Additions;
   readonly remarks: Remark[];
-}
-
-export interface ComposeHost {
-  readonly name: string;
-  readonly aliases: readonly string[];
-  readonly ip: string | undefined;
-}
-
-export interface Healthcheck {
-  readonly argv: readonly string[];
-  readonly timeoutMs: number;
-  /** How long Docker waits for a starting container before it calls it unhealthy. */
-  readonly patienceMs: number;
+  readonly doubtfulKeys: DoubtfulKey[];
 }
 
 export interface Dependency {
   readonly service: string;
-  readonly waitsUntilHealthy: boolean;
+  readonly condition: string;
 }
 
-export interface ConvertedService {
+export interface PlannedService {
+  readonly definition: ComposeService;
   readonly name: string;
   readonly at: Span;
   readonly image: string;
   /** One for each replica. */
-  readonly hosts: readonly ComposeHost[];
-  readonly entrypoint: readonly string[] | undefined;
-  readonly command: readonly string[] | undefined;
-  readonly user: string | undefined;
-  readonly workdir: string | undefined;
-  readonly env: Readonly<Record<string, string>>;
-  readonly envFiles: readonly string[];
-  readonly volumes: readonly VolumePlan[];
-  /** The files of its `secrets`, which reports must mask. */
-  readonly secretFiles: readonly string[];
-  readonly healthcheck: Healthcheck | undefined;
+  readonly hosts: readonly string[];
+  readonly settings: ServiceSettings;
   readonly dependencies: readonly Dependency[];
   /** Whether it runs once and exits. */
   readonly isJob: boolean;
 }
 
-export function hostNames(services: readonly ConvertedService[]): string[] {
-  return services.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+export function hostNames(services: readonly PlannedService[]): string[] {
+  return services.flatMap(({ hosts }) => hosts);
 }
 
-export function argvOfService({ entrypoint = [], command = [] }: ConvertedService): string[] {
+export function argvOfService({
+  settings: { entrypoint = [], command = [] },
+}: PlannedService): string[] {
   return [...entrypoint, ...command];
 }
 
 /** Returns `etcd` for `quay.io/coreos/etcd:v3.5.21`. */
 export function repositoryName(image: string): string {
   return image.replace(/@.*/, '').replace(/.*\//, '').replace(/:.*/, '');
+}
+
+/** Adds the result to `taken`. Names that differ only in case are the same. */
+export function freeName(wanted: string, taken: string[]): string {
+  const isTaken = (name: string) =>
+    taken.some((other) => other.toLowerCase() === name.toLowerCase());
+  let name = wanted;
+  for (let number = 2; isTaken(name); number++) name = `${wanted}${number}`;
+  taken.push(name);
+  return name;
 }

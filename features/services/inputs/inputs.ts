@@ -6,7 +6,7 @@
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
 import { compact, unique } from '../../../core/base/util/lists.ts';
-import { allContainerLayers } from '../../../core/plugin/declarations/programs.ts';
+import { allContainerLayers } from '../../../core/plugin/declarations/containers.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms, imagePrograms } from '../../../core/scenario/real-members.ts';
 import { entriesOf } from '../../machine/images/root-paths.ts';
@@ -66,6 +66,7 @@ export function findInputs(scenario: ScenarioModel): RunInputs {
   const sources = unique(volumes.flatMap(({ source }) => source ?? []));
   const declared = [
     ...variableFiles,
+    ...(cluster.compose?.files ?? []),
     ...secrets.map(({ file }) => file),
     ...sources,
     ...programs.flatMap(({ script, workload }) => [script, workload?.model]),
@@ -79,6 +80,15 @@ export function findInputs(scenario: ScenarioModel): RunInputs {
   // A process in an image sees none of the user's files but its volumes.
   for (const program of commandPrograms(cluster).filter(({ command }) => !command.image)) {
     for (const path of filesNamedBy(program, scenario)) visit(path, 'word', program.command.cwd);
+  }
+
+  // These are settings of the machine or of the user, such as `~/.aws`. They are searched for secrets, but never copied.
+  const outside = volumes.flatMap(
+    ({ source, isOutsideProject }) => (isOutsideProject && source) || [],
+  );
+  for (const [path, file] of files) {
+    if (outside.some((source) => `${path}/`.startsWith(`${source}/`)))
+      files.set(path, { ...file, obstacle: 'it is no part of the project' });
   }
 
   const images = unique(plans.map(({ path }) => path)).filter(statOf);

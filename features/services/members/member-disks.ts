@@ -58,8 +58,10 @@ export async function mountDisks(
     isolation?.enter(command, stdio) ??
     spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio);
 
+  const options = { hasQuickSetup, hasSeveralUsers: (isolation?.idCount ?? 1) > 1 };
+
   try {
-    return await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot, { hasQuickSetup });
+    return await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot, options);
   } catch (error) {
     if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') throw error;
     const why = String(error.parameters.why);

@@ -15,7 +15,7 @@ import { loginEnvironment } from '../../../core/simulator/host/host.ts';
 import type { InputChunk } from '../../../core/simulator/host/outside/input-relay.ts';
 import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
 import { withoutRemovedVariables } from '../../../core/simulator/host/process/start-changes.ts';
-import type { Input, Launch, Poll } from '../../machine/keeper/protocol.ts';
+import type { Health, Input, Launch, Poll } from '../../machine/keeper/protocol.ts';
 import { listenOnLoopback } from '../../machine/network/loopback.ts';
 import { textsWithPlaceholders } from './placeholders.ts';
 
@@ -27,6 +27,7 @@ export interface Member {
   readonly dataDirectory: string;
   /** Keyed by the name in `${{ port.NAME }}`. A bare `${{ port }}` has the empty string as its key. */
   ports: ReadonlyMap<string, number>;
+  servedPorts?: Health['servedPorts'];
 }
 
 /** Returns a function that fills in the placeholders of a text. */

@@ -1,10 +1,7 @@
 /** The texts of a real process in which Quorate fills in placeholders such as `${{ port }}`. */
 
-import {
-  containerLayers,
-  type ProgramPlan,
-  startSettings,
-} from '../../../core/plugin/declarations/programs.ts';
+import { containerLayers } from '../../../core/plugin/declarations/containers.ts';
+import { type ProgramPlan, startSettings } from '../../../core/plugin/declarations/programs.ts';
 import type { StartChange } from '../../../core/simulator/host/process/start-changes.ts';
 
 export function textsWithPlaceholders(

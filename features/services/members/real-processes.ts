@@ -6,16 +6,19 @@
 
 import { join } from 'node:path';
 import { hostPlan } from '../../../core/plugin/cluster-plan.ts';
+import { attachmentOf } from '../../../core/plugin/declarations/attachments.ts';
+import { serviceOn } from '../../../core/plugin/declarations/containers.ts';
 import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
 import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
-import { hasImage, programNamed } from '../../../core/scenario/real-members.ts';
+import { hasImage, imagePrograms, programNamed } from '../../../core/scenario/real-members.ts';
 import {
   type ProcessRequest,
   type StartRequest,
   standInName,
 } from '../../../core/simulator/host/outside/stand-ins.ts';
 import type { KeeperRequest, Launch } from '../../machine/keeper/protocol.ts';
+import { asOwnUser, asRootOfFiles } from '../../machine/namespaces/host-namespaces.ts';
 import { LOOPBACK } from '../../machine/network/loopback.ts';
 import type { ClusterImages } from './containers/cluster-images.ts';
 import { launchInImage } from './containers/launch.ts';
@@ -45,7 +48,11 @@ export class RealProcesses {
   constructor(
     private readonly resources: RunResources,
     private readonly context: ProcessContext,
-  ) {}
+  ) {
+    resources.keepers.on('health', ({ name }, { servedPorts }) => {
+      this.members.get(name)!.servedPorts = servedPorts;
+    });
+  }
 
   onRequest(request: ProcessRequest, nowUs: number): void {
     if (request.kind === 'start') return this.start(request, nowUs);
@@ -54,7 +61,9 @@ export class RealProcesses {
     const started = table.behind(request);
     const { id, host } = started;
     pace.holdFor(async () => {
-      if (request.kind !== 'signal')
+      if (request.kind === 'recheck')
+        return void this.tellKeeper(host, { kind: 'recheck', id, number: request.number });
+      if (request.kind === 'input')
         return void this.tellKeeper(host, { kind: 'input', id, input: inputOf(request.input) });
 
       // What a killed process has written is still at risk in a later power failure.
@@ -64,9 +73,10 @@ export class RealProcesses {
   }
 
   private start(request: StartRequest, nowUs: number): void {
-    const { clock, pace, gateway, table } = this.resources;
+    const { clock, pace, gateway, table, network } = this.resources;
     const { cluster, commands } = this.context;
-    const { id, name, host } = table.add(request);
+    const started = table.add(request);
+    const { id, name, host } = started;
     const program = programNamed(cluster, request.program);
     const isFirstProcess = id === 0;
     if (!gateway.standIns.has(name)) gateway.createStandInGate(name, host);
@@ -79,6 +89,7 @@ export class RealProcesses {
       const isMember = this.isMember(request);
       const address = cluster.network.isolated ? hostPlan(cluster, host).address : LOOPBACK;
       commands.add(program, request, launch, { isMember, address, atMs: nowUs / 1_000 });
+      if (cluster.compose && launch.container?.isMain) network.addContainer(started);
       const starting = this.tellKeeper(host, { kind: 'start', id, launch });
 
       // Virtual time waits for the start of a member, and of the run's first process. It does not wait for other
@@ -96,13 +107,40 @@ export class RealProcesses {
 
   private launchOf(program: ProgramPlan, member: Member, request: StartRequest): Launch {
     const { cluster, images } = this.context;
-    if (!hasImage(program))
-      return launchOf(program, member, request, { inheritedEnv: inheritedEnvironment(cluster) });
+    const { host } = request;
+    if (!hasImage(program)) {
+      const launch = launchOf(program, member, request, {
+        inheritedEnv: inheritedEnvironment(cluster),
+      });
+      return { ...launch, prefix: this.userPrefixOf(request) };
+    }
 
-    const hosted = images.onHost(program, request.host);
+    const hosted = images.onHost(program, host);
     const runDirectory = this.resources.network.directory;
     const isMember = this.isMember(request);
-    return launchInImage(program, { hosted, request, member, runDirectory, isMember });
+    const isJob =
+      hostPlan(cluster, host).roles.length === 0 &&
+      serviceOn(program.command.image, host) !== undefined;
+    return launchInImage(program, {
+      hosted,
+      request,
+      member,
+      runDirectory,
+      dataDirectoryOf: (owner) => this.dataDirectoryOf(owner),
+      isMember,
+      isMain: isMember || isJob,
+    });
+  }
+
+  /** The keepers of a cluster with images are root. A command beside a container stays root, so that it can wipe its data. */
+  private userPrefixOf(request: StartRequest): string[] {
+    const { cluster } = this.context;
+    if (imagePrograms(cluster).length === 0) return [];
+
+    const hasSeveralUsers = this.resources.isolation!.idCount > 1;
+    const isBesideContainer =
+      attachmentOf(cluster.compose?.attachments, request.host) && !this.isMember(request);
+    return hasSeveralUsers && isBesideContainer ? asRootOfFiles() : asOwnUser();
   }
 
   /**
@@ -114,16 +152,20 @@ export class RealProcesses {
   }
 
   private async createMember(request: StartRequest): Promise<Member> {
-    const { network, disks } = this.resources;
+    const { network } = this.resources;
     const { name, host } = request;
     const connectString = await network.connectToServers(request, this.context.servers);
     const directory = join(network.directory, name.replaceAll('/', '.'));
-    const dataDirectory =
-      disks?.mounts.mountPointOf(host) ?? join(network.directory, `${host}-data`);
+    const dataDirectory = this.dataDirectoryOf(host);
 
     const member = { host, connectString, directory, dataDirectory, ports: new Map() };
     this.members.set(name, member);
     return member;
+  }
+
+  private dataDirectoryOf(host: string): string {
+    const { network, disks } = this.resources;
+    return disks?.mounts.mountPointOf(host) ?? join(network.directory, `${host}-data`);
   }
 
   private async assignPorts(

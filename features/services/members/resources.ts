@@ -9,6 +9,7 @@ import { Gateway } from '../../live/gateway/gateway.ts';
 import { RealTimeClock } from '../../live/real-time-clock.ts';
 import { inputSourceId } from '../../live/recording/read-recording.ts';
 import { requireDiskSupport } from '../../machine/disk/requirements.ts';
+import type { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
 import { type LineListener, RealOutput } from '../output/output.ts';
 import { PageFile } from '../output/page-file.ts';
 import { IsolatedHosts, openIsolation } from './connections/isolated-hosts.ts';
@@ -27,7 +28,10 @@ export interface RunResources extends AsyncDisposable {
   readonly pageFile: PageFile;
   readonly output: RealOutput;
   readonly table: ProcessTable;
+  readonly keepers: Keepers;
   readonly network: ProcessNetwork;
+  /** Undefined unless the hosts have their own network. */
+  readonly isolation: IsolatedNetwork | undefined;
   readonly usedPaths: UsedPathLog;
   /** Undefined unless the cluster has isolated disks. */
   readonly disks: MemberDisks | undefined;
@@ -77,7 +81,19 @@ export async function openResources(
 
   const opened = stack.move();
   return {
-    ...{ clock, pace, gateway, pageFile, output, table, network, usedPaths, disks },
+    ...{
+      clock,
+      pace,
+      gateway,
+      pageFile,
+      output,
+      table,
+      keepers,
+      network,
+      isolation,
+      usedPaths,
+      disks,
+    },
     async stopProcesses() {
       await haltDisks();
       await network.stop();

@@ -59,6 +59,11 @@ export class RealOutput {
         const { outcome, text } = event.answer;
         return { kind: 'polled', answer: { outcome, text: asShownOnTerminal(text) } };
       }
+      case 'health':
+        return {
+          kind: 'health',
+          report: { ...event.report, why: asShownOnTerminal(event.report.why) },
+        };
       case 'exited': {
         const { id, ...exit } = event;
         this.volumes.delete(id);

@@ -1,13 +1,16 @@
 /**
- * Finds the data that processes from images have written outside their volumes, where a power failure loses nothing. It
+ * Finds the data that processes from images have written outside their own volumes, where a power failure loses nothing. It
  * looks at the moment of the failure, since a service may replay such a file when it restarts, and then remove it.
  */
 
 import { join, posix } from 'node:path';
-import { entriesOf, statusOf } from '../../machine/images/root-paths.ts';
 import { WRITTEN_FILES } from '../../machine/keeper/containers.ts';
 import type { Container } from '../../machine/keeper/protocol.ts';
+import type { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
 import type { MemberLaunch } from '../members/started-commands.ts';
+
+/** Other hosts may be writing to a shared volume meanwhile. */
+const FIND_IF_PRESENT = '[ ! -e "$0" ] || find "$0" -ignore_readdir_race "$@"';
 
 /** Locks, pid files, and the caches of Python and the JVM. A service that loses them loses no data. */
 export function isHarmlessFile(path: string): boolean {
@@ -25,10 +28,11 @@ export interface SparedFiles {
 export function findSparedFiles(
   launches: readonly MemberLaunch[],
   sinceEpochMs: number,
+  isolation: IsolatedNetwork,
 ): SparedFiles[] {
   const containers = launches.flatMap(({ launch }) => launch.container ?? []);
-  const mountPoints = containers.flatMap(({ hostnameFile, systemMounts, mounts }) => [
-    hostnameFile,
+  const mountPoints = containers.flatMap(({ systemFiles, systemMounts, mounts }) => [
+    ...Object.keys(systemFiles),
     ...[...systemMounts, ...mounts].map(({ target }) => target),
   ]);
 
@@ -36,7 +40,7 @@ export function findSparedFiles(
     if (!container || container !== containers.find(({ layer }) => layer === container.layer))
       return [];
 
-    const paths = changedFiles(container, sinceEpochMs).filter(
+    const paths = changedFiles(container, sinceEpochMs, isolation).filter(
       (path) => !isHarmlessFile(path) && !mountPoints.includes(path),
     );
     return paths.length > 0 ? { host, program, paths } : [];
@@ -44,15 +48,34 @@ export function findSparedFiles(
 }
 
 /** Includes links, and the whiteouts of removed files. Unlike the time of modification, `ctime` also shows a rename. */
-function changedFiles({ layer }: Container, sinceEpochMs: number): string[] {
-  const written = join(layer, WRITTEN_FILES);
-  const below = (directory: string): string[] =>
-    entriesOf(join(written, directory)).flatMap((entry) => {
-      const path = posix.join(directory, entry.name);
-      if (entry.isDirectory()) return below(path);
+function changedFiles(
+  { layer, mounts }: Container,
+  sinceEpochMs: number,
+  isolation: IsolatedNetwork,
+): string[] {
+  const shared = mounts.filter(({ isShared, isReadOnly }) => isShared && !isReadOnly);
+  const tests = [
+    ...['d', 's', 'p'].flatMap((type) => ['!', '-type', type]),
+    '-newerct',
+    `@${sinceEpochMs / 1_000}`,
+  ];
 
-      const isChanged = (statusOf(join(written, path))?.ctimeMs ?? 0) >= sinceEpochMs;
-      return isChanged && !entry.isSocket() && !entry.isFIFO() ? path : [];
-    });
-  return below('/').sort();
+  const paths = [{ source: join(layer, WRITTEN_FILES), target: '/' }, ...shared].flatMap(
+    ({ source, target }) => {
+      const found = isolation.outputOf([
+        'sh',
+        '-c',
+        FIND_IF_PRESENT,
+        source,
+        ...tests,
+        '-printf',
+        '%P\\0',
+      ]);
+      return found
+        .split('\0')
+        .slice(0, -1)
+        .map((path) => posix.join(target, path));
+    },
+  );
+  return paths.sort();
 }

@@ -4,6 +4,7 @@ import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { withoutTraps } from '../../../core/workers/traps.ts';
 import type { UsedPaths } from '../../machine/keeper/protocol.ts';
+import type { IsolatedNetwork } from '../../machine/namespaces/isolated-network.ts';
 import type { MemberStates } from '../members/member-states.ts';
 import type { StartedCommands } from '../members/started-commands.ts';
 import { findSparedFiles, type SparedFiles } from './layer-files.ts';
@@ -20,6 +21,7 @@ const MAX_FILES_AT_POWER_CUT = 2_000;
 interface Sources {
   readonly members: MemberStates;
   readonly commands: StartedCommands;
+  readonly isolation: IsolatedNetwork | undefined;
   /** By host: what its processes were using at each signal and power failure. */
   readonly usedPaths: ReadonlyMap<string, readonly UsedPaths[]>;
 }
@@ -45,7 +47,9 @@ export class OutsideData implements RunObserver {
 
   /** Call when a host has lost its unsynced data, and has no processes. */
   onDataLoss(host: string): void {
-    this.layerFiles.push(...findSparedFiles(this.launchesOn(host), this.sinceEpochMs));
+    const { isolation } = this.sources;
+    if (isolation)
+      this.layerFiles.push(...findSparedFiles(this.launchesOn(host), this.sinceEpochMs, isolation));
     this.search(host, MAX_FILES_AT_POWER_CUT);
   }
 

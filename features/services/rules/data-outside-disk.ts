@@ -42,7 +42,7 @@ export const dataOutsideDisk: Rule = {
         MAX_NAMED_FILES,
       );
       return {
-        message: msg`[data-in-layer] a container on ${host} has written ${files} outside its volumes, where a power failure loses nothing`,
+        message: msg`[data-in-layer] a container on ${host} has written ${files} outside its own volumes, where a power failure loses nothing`,
         hint: msg`[add-volume] If a file holds the service's data, add its directory to \`volumes\`.`,
       };
     },
@@ -65,7 +65,7 @@ export function examples(): Example[] {
     {
       shows: 'the directories of a container come first',
       observation: { ...spared, isInContainer: true, paths: ['/log/a', '/log/b', '/db/c'] },
-      gives: { says: '`/log/a`, `/db/c` and `/log/b` outside its volumes' },
+      gives: { says: '`/log/a`, `/db/c` and `/log/b` outside its own volumes' },
     },
     {
       shows: 'a file in the working directory',

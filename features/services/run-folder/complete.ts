@@ -88,7 +88,9 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   await attempt(SUMMARY_FILE, (path) => {
     const programs = scenario.cluster.programs ?? [];
-    const variables = scenario.cluster.inheritedVariables;
+    const { inheritedVariables = [], compose } = scenario.cluster;
+    const fromShell = compose?.variables.filter(({ isFromShell }) => isFromShell) ?? [];
+    const variables = [...inheritedVariables, ...fromShell.map(({ name }) => name)];
     const facts = {
       ...mask.inData({ result: portable, chart, programs, doubt }),
       project,

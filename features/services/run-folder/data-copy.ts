@@ -12,6 +12,12 @@ const MIB = 1_024 * 1_024;
 const MAX_FILE_LENGTH_MIB = 1_024;
 const TOO_LARGE = 'it exceeds the size limit';
 
+interface LeftOut {
+  readonly secrets: readonly string[];
+  /** The absolute paths of copies of the user's other files, such as `~/.aws`. */
+  readonly foreign?: readonly string[];
+}
+
 /**
  * Call only when all processes have ended, so that none can put a link in the place of a file.
  * @returns what was left out, with paths relative to `source`
@@ -19,10 +25,10 @@ const TOO_LARGE = 'it exceeds the size limit';
 export function copyData(
   source: string,
   target: string,
-  secrets: readonly string[],
+  leftOut: LeftOut,
   maxBytes = MAX_DATA_MIB * MIB,
 ): OmittedFile[] {
-  return new DataCopy(source, target, secrets, maxBytes).run();
+  return new DataCopy(source, target, leftOut, maxBytes).run();
 }
 
 class DataCopy {
@@ -32,7 +38,7 @@ class DataCopy {
   constructor(
     private readonly source: string,
     private readonly target: string,
-    private readonly secrets: readonly string[],
+    private readonly leftOut: LeftOut,
     private remainingBytes: number,
   ) {}
 
@@ -59,6 +65,8 @@ class DataCopy {
   private visit(path: string): string | undefined {
     const status = lstatSync(join(this.source, path));
     if (this.hasSecret(Buffer.from(basename(path)))) return 'its name contains a secret';
+    if (this.leftOut.foreign?.includes(join(this.source, path)))
+      return 'it is no part of the project';
     if (status.isSymbolicLink()) return 'it is a symbolic link';
     if (status.size > MAX_FILE_LENGTH_MIB * MIB) return TOO_LARGE;
     if (status.isFile()) return void this.files.push({ path, size: status.size });
@@ -92,6 +100,6 @@ class DataCopy {
   }
 
   private hasSecret(bytes: Buffer): boolean {
-    return this.secrets.some((secret) => bytes.includes(secret));
+    return this.leftOut.secrets.some((secret) => bytes.includes(secret));
   }
 }

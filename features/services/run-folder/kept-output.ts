@@ -13,7 +13,6 @@ import { timestampAt, undoneMs, type WallClock } from '../../../core/result/wall
 import { KEPT_RUN_MARKER } from '../../../core/scenario/kept-run-marker.ts';
 import type { WorkloadHistories } from '../../../core/timeline/workloads/histories.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
-import type { IsolatedDisks } from '../../machine/disk/isolated-disks.ts';
 import { createLogDirectory } from '../../machine/tools/kept-logs.ts';
 import type { MemberLaunch, StartedCommands } from '../members/started-commands.ts';
 import { maskedHistory } from '../secrets/masked-history.ts';
@@ -26,8 +25,8 @@ interface EndedRun {
   readonly faults: readonly RealFault[];
   readonly clock: WallClock | undefined;
   readonly keepsData: boolean;
-  /** Set if the data directories are on isolated disks. */
-  readonly disks?: IsolatedDisks | undefined;
+  /** Returns a path at which Quorate itself can read a member's directory. */
+  readonly reach: (directory: string) => string;
 }
 
 export class KeptOutput {
@@ -49,7 +48,7 @@ export class KeptOutput {
   }
 
   /** Call when all processes have ended. What cannot be written goes into `omitted`, so that the verdict survives. */
-  save({ commands, faults, clock, keepsData, disks }: EndedRun): void {
+  save({ commands, faults, clock, keepsData, reach }: EndedRun): void {
     this.logs.close();
     this.omitted.push(...this.logs.failures);
 
@@ -73,27 +72,34 @@ export class KeptOutput {
         this.write(posix.join(KEPT_PATH.files(member), name), readMasked(name)!);
     }
 
-    if (keepsData) this.saveData(commands.firstLaunches, mask, disks);
+    if (keepsData) this.saveData(commands.firstLaunches, mask, reach);
   }
 
   private saveData(
     members: readonly MemberLaunch[],
     mask: SecretMask,
-    disks: IsolatedDisks | undefined,
+    reach: EndedRun['reach'],
   ): void {
-    const dataOf = ({ launch: { dataDirectory } }: MemberLaunch) =>
-      disks?.seenFromOutside(dataDirectory) ?? dataDirectory;
     const files = members.map(({ launch }) => new Map(Object.entries(launch.files)));
     const secrets = unique([...new SecretMask(mask, ...files).spellings].flat());
     const sourcesByCopy = new Map(
       members.flatMap((member) => [
-        [KEPT_PATH.data(member), dataOf(member)] as const,
+        [KEPT_PATH.data(member), member.launch.dataDirectory] as const,
         [KEPT_PATH.scratch(member), member.launch.directory] as const,
       ]),
     );
 
+    const foreign = members
+      .flatMap(({ launch }) => launch.container?.stores ?? [])
+      .flatMap(({ path, seed }) =>
+        seed?.kind === 'machine' && seed.isOutsideProject ? reach(path) : [],
+      );
+
     for (const [copy, source] of sourcesByCopy) {
-      for (const { path, why } of copyData(source, join(this.directory, copy), secrets)) {
+      for (const { path, why } of copyData(reach(source), join(this.directory, copy), {
+        secrets,
+        foreign,
+      })) {
         const maskedPath = secrets.reduce(
           (text, secret) => text.replaceAll(secret, SECRET_MASK),
           path,

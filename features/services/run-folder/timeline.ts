@@ -70,7 +70,7 @@ export function faultAndActionLines(
 /** `Wipe = rm -r ${{ data }}`, for a program that has a `command`. */
 export function describeAlias({ name, command, args = [] }: ProgramPlan): string {
   const words = [...(command!.image?.entrypoint ?? []), command!.line.trim(), ...args];
-  return `${name} = ${compact(words).join(' ')}`;
+  return `${name} = ${compact(words).join(' ') || `the command of ${command!.image?.reference}`}`;
 }
 
 /** Only a client's first few distinct commands are recorded. For the others, its declaration is shown. */

@@ -5,7 +5,7 @@
 
 import { compact, unique } from '../../../core/base/util/lists.ts';
 import { MIN_SECRET_LENGTH, mayBeSecret } from '../../../core/base/util/secret-names.ts';
-import { allContainerLayers } from '../../../core/plugin/declarations/programs.ts';
+import { allContainerLayers } from '../../../core/plugin/declarations/containers.ts';
 import { findPlaceholders } from '../../../core/plugin/values/placeholders.ts';
 import type { ClusterModel, ScenarioModel } from '../../../core/scenario/model.ts';
 import { imagePrograms } from '../../../core/scenario/real-members.ts';
@@ -52,7 +52,7 @@ export function privateValues(scenario: ScenarioModel, inputs: RunInputs): strin
   if (secretFiles.length + variables.length === 0) return [];
 
   const names = publicNames(cluster);
-  const ownWords = new Set(JSON.stringify(scenario).match(/[a-z]+/gi));
+  const ownWords = new Set(JSON.stringify(scenario, withoutComposeValues).match(/[a-z]+/gi));
   const isPublic = (value: string) =>
     isHarmless(value, names) || (!isDistinctive(value) && ownWords.has(value));
 
@@ -63,8 +63,27 @@ export function privateValues(scenario: ScenarioModel, inputs: RunInputs): strin
     ),
   ];
   const lines = values.flatMap((value) => value.split(/\r?\n/).map((line) => line.trim()));
-  const parts = lines.flatMap((line) => line.match(CODE) ?? []).filter((part) => !isPublic(part));
+  const parts = [
+    ...lines.flatMap((line) => line.match(CODE) ?? []),
+    ...splitWords(cluster, lines),
+  ].filter((part) => !isPublic(part));
   return unique([...lines, ...parts]).filter(({ length }) => length >= MIN_SECRET_LENGTH);
+}
+
+/** The words of values that Compose has split into several arguments. */
+function splitWords(cluster: ClusterModel, values: readonly string[]): string[] {
+  const services = imagePrograms(cluster).flatMap(({ command }) =>
+    Object.values(command.image.compose?.services ?? {}),
+  );
+  const args = services.flatMap(({ entrypoint = [], command = [] }) => [...entrypoint, ...command]);
+  return values
+    .flatMap((value) => (args.some((arg) => arg.includes(value)) ? [] : value.split(/[\s'"]+/)))
+    .filter((word) => args.includes(word) && !word.startsWith('-'));
+}
+
+/** The settings of a Compose project have the values of its variables filled in. */
+function withoutComposeValues(key: string, value: unknown): unknown {
+  return key === 'compose' ? undefined : value;
 }
 
 /**
@@ -81,9 +100,12 @@ export function usedVariableNames(
   const placeholders = findPlaceholders(JSON.stringify(scenario));
   const referred = new Set(placeholders.map(({ name, field }) => name === 'dotenv' && field));
   readEnvFiles(envFiles, (name) => void referred.add(name));
+  const { variables = [], variableFiles: ofCompose = [] } = scenario.cluster.compose ?? {};
+  for (const { name } of variables) referred.add(name);
 
   const namesIn = (path: string) => {
-    const isDotenv = plans.some(({ dotenv }) => dotenv === path) && !envFiles.includes(path);
+    const isListed = ofCompose.includes(path) || plans.some(({ dotenv }) => dotenv === path);
+    const isDotenv = isListed && !envFiles.includes(path);
     const names = Object.keys(readEnvFiles([path], () => undefined));
     return isDotenv ? names.filter((name) => referred.has(name)) : names;
   };

@@ -110,6 +110,12 @@ export const cluster = defineExpectation({
       return render({ holds: 'unknown' as const, saw });
     }
 
+    const unchecked = cluster === 'whole' && findBeingChecked(world);
+    if (unchecked) {
+      const saw = msg`[awaits-healthcheck] ${unchecked.program} on ${unchecked.host} has not answered its healthcheck since the last fault`;
+      return render({ holds: 'unknown' as const, saw });
+    }
+
     const state = msg`[saw-cluster] the cluster is ${cluster}`;
     const saw =
       cluster === 'led'
@@ -119,6 +125,12 @@ export const cluster = defineExpectation({
     return cluster === 'led' ? verdict : withLeaderDoubt(verdict, world);
   },
 });
+
+function findBeingChecked(world: CheckWorld) {
+  return [...plannedRoles(world.cluster)]
+    .flatMap((role) => world.processes(role))
+    .find(({ published }) => published.isBeingChecked);
+}
 
 function mayHaveUnobservedLeader({ violation }: Defect, world: CheckWorld): boolean {
   const candidates = unobservedProcesses(violation.role, world);

@@ -130,11 +130,10 @@ function checkRole(
     const state = view.state ?? 'starting';
     if (ready === undefined || state === world.roles.get(view.program)?.unknownState) return state;
     const defect = defectOf(view, world) ?? (successorOf(view, world) && 'deposed');
-    const master = defect === undefined && test(state) !== false && missingMaster(view, world);
-    if (!master)
-      return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;
+    const doubt = defect === undefined && test(state) !== false && readinessDoubt(view, world);
+    if (!doubt) return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;
 
-    const undecided = `${state} (no ${master} leads)`;
+    const undecided = `${state} (${doubt})`;
     undecidedStates.add(undecided);
     return undecided;
   };
@@ -143,6 +142,14 @@ function checkRole(
   const { result, evidence } = checkStates(world, { subject: role, options, stateOf, isWanted });
   const doubt = result.doubt ?? deposedLeader(world, roleOf(role), result);
   return withEvidence(render({ ...result, doubt }), evidence);
+}
+
+/** Why a process without a defect is not known to be ready. */
+function readinessDoubt(view: ProcessView, world: CheckWorld): string | undefined {
+  if (view.published.isBeingChecked) return 'its healthcheck has not answered since the last fault';
+
+  const master = missingMaster(view, world);
+  return master ? `no ${master} leads` : undefined;
 }
 
 /** Doubts that one of several hosts leads, if only such a process says so that cannot act as a leader. */

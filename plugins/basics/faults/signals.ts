@@ -52,7 +52,8 @@ export const stop = defineFault({
   options: {
     ...PROCESS_OPTIONS,
     timeout: t.duration({
-      about: 'how long the process may take before it gets SIGKILL; by default 90 s, as in systemd',
+      about:
+        'how long the process may take before it gets SIGKILL; by default 90 s as in systemd, or the grace period of a container',
       optional: true,
     }),
   },

@@ -22,5 +22,7 @@ export function slowStartHint(
   );
   if (view.running(program.name).length < members.length) return undefined;
 
+  if (!program.states)
+    return msg`[raise-ready-within-or-check] If \`${program.name}\` needs longer to start, raise \`ready-within\`. Otherwise, look at its healthcheck and its ports, and read its output with \`--keep-logs\`.`;
   return msg`[raise-ready-within] If \`${program.name}\` needs longer to start, raise the program's \`ready-within\`. Otherwise, check that its \`states\` match its output.`;
 }

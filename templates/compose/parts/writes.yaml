@@ -9,7 +9,7 @@ workloads: { users: { workload: node/clients, host: own-client } }
 
 timeline:
   - { expect: { measure: users.acknowledged-writes, is: at least 5 }, within: 2m }
-  - { fault: power-off, host: own-members }
+  - { fault: power-off, host: each member }
   - { wait: 1s }
   - { heal: everything }
   - { use: ./healthy.yaml }

@@ -1,4 +1,3 @@
 # yaml-language-server: $schema=./schemas/cluster.json
 #
-# Converted from a Compose file, which Quorate does not read again. Make later changes here too.
-# Each name under `programs` is both a role and a command on every host.
+# Every run reads the Compose file. `npx quorate explain cluster.yaml` shows its services with your additions.

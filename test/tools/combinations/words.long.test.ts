@@ -49,6 +49,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'it only turns a `stop` into a `kill`, and both are drawn': ['timeout'],
   'it affects only imports': ['only-started'],
   'it affects only real processes': ['isolated', 'file-system', 'relies-on-syncfs'],
+  'it affects only Compose projects': ['compose', 'services', 'ready-within'],
 };
 
 const MAX_DRAWS = 3_000;

@@ -4,9 +4,11 @@ import type { DataOf } from '../../kernel/events.ts';
 import type { Lane } from '../../kernel/lane.ts';
 import type { TraceRecord } from '../../kernel/trace.ts';
 
+type LateKind = 'workload/verified' | 'process/restarted' | 'process/given-up';
+
 export interface LateEvent {
-  readonly kind: 'workload/verified';
-  readonly data: DataOf<'workload/verified'>;
+  readonly kind: LateKind;
+  readonly data: DataOf<LateKind>;
   readonly pid: number;
   readonly program: string;
 }

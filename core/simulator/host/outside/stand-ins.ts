@@ -32,8 +32,22 @@ export type PollAnswer = {
   readonly text: string;
 };
 
+/** Both make the healthcheck run often from now on. After `recheck`, the member is not known to be ready until it has run. */
+export type HealthRequest = 'watch' | 'recheck';
+
+export interface HealthReport {
+  /** `unchecked` means that neither a healthcheck nor a port can tell. */
+  readonly status: 'starting' | 'healthy' | 'unhealthy' | 'unchecked';
+  /** Why it is not healthy, or why its last check has failed. Empty if all is well. */
+  readonly why: string;
+  /** The number of the last request for a recheck that a check has answered. */
+  readonly answeredRecheck: number;
+  readonly hasCheck: boolean;
+}
+
 interface RealProcessListener {
   onLine(text: string): void;
+  onHealth(report: HealthReport): void;
   onAnswer(answer: PollAnswer): void;
   /** Called if a daemon ends although nothing in the scenario has asked it to. */
   onUnexpectedExit(code: number): void;
@@ -52,6 +66,7 @@ export type RealProcessReport =
       readonly bytes?: Uint8Array;
     }
   | { readonly kind: 'polled'; readonly answer: PollAnswer }
+  | { readonly kind: 'health'; readonly report: HealthReport }
   | {
       readonly kind: 'exited';
       readonly code: number;
@@ -75,9 +90,13 @@ export type ProcessRequest = { readonly name: string; readonly pid: number } & (
     }
   | { readonly kind: 'input'; readonly input: InputChunk }
   | { readonly kind: 'signal'; readonly signal: Signal }
+  | { readonly kind: 'recheck'; readonly number: number }
 );
 
 export type StartRequest = Extract<ProcessRequest, { kind: 'start' }>;
+
+/** The command with which the timeline tells a member that its health may have changed. */
+export const RECHECK_COMMAND = 'recheck';
 
 const FATAL_SIGNALS: readonly Signal[] = ['TERM', 'KILL', 'INT', 'HUP'];
 
@@ -202,6 +221,11 @@ class StandIn {
     });
   }
 
+  /** Asks for a healthcheck now. The reports that follow say whether it has answered the request with this number. */
+  recheck(number: number): void {
+    this.request({ kind: 'recheck', name: this.name, pid: this.sys.pid, number });
+  }
+
   /** Forwards connections to this port of the host to the real process, unless another instance has the port. */
   expose(port: number): void {
     const { net, pid } = this.sys;
@@ -225,6 +249,7 @@ class StandIn {
         return this.connections.handle({ kind: 'reset', connection: input.connection });
       case 'printed':
       case 'polled':
+      case 'health':
       case 'exited':
         return this.onProcessEvent(input);
       default:
@@ -251,6 +276,7 @@ class StandIn {
     // The last words of a killed process can arrive after its successor has started.
     if (event.pid !== sys.pid) return;
     if (event.kind === 'polled') return this.listener?.onAnswer(event.answer);
+    if (event.kind === 'health') return this.listener?.onHealth(event.report);
     if (event.kind === 'exited') {
       this.hasExited = true;
       this.input.giveBack(event.readBytes ?? 0);

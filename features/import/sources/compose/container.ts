@@ -71,7 +71,7 @@ export class ComposeContainer {
   #mounts(service: ComposeService): Mount[] {
     return [
       ...this.#volumes(service, []),
-      ...service.tmpfs.map((target) => ({ target })),
+      ...service.tmpfs.map(({ target }) => ({ target })),
       ...GRANT_KINDS.flatMap((kind) =>
         service.grants(kind).map((grant) => this.#grantedMount(grant)),
       ),

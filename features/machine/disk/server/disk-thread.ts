@@ -63,7 +63,8 @@ class ServedDisk implements RequestHandler {
   mount(): Promise<void> {
     this.reportNextWrite();
     this.port.on('message', (request: DiskRequest) => void this.answer(request));
-    return this.channel.mount(this.settings.mountPoint, this);
+    const { mountPoint, hasSeveralUsers } = this.settings;
+    return this.channel.mount(mountPoint, this, hasSeveralUsers);
   }
 
   /** First catches up on what the event loop would have done while the thread was blocked. */

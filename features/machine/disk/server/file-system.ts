@@ -30,7 +30,8 @@ import type { Place } from './name-change.ts';
 import { OpenFiles } from './open-files.ts';
 
 const { S_IFMT, S_IFDIR, S_IFLNK } = constants;
-const SETS = { mode: 1, size: 8, accessed: 16, modified: 32 };
+const SET_GROUP_ID = 0o2000;
+const SETS = { mode: 1, uid: 2, gid: 4, size: 8, accessed: 16, modified: 32 };
 const RENAME = { noReplace: 1, exchange: 2 };
 const FALLOCATE = { keepSize: 1, punchHole: 2, zeroRange: 16 };
 const FROM_PAGE_CACHE = 1;
@@ -120,11 +121,11 @@ export class FileSystem {
         return inode.target;
 
       case OPCODE.mknod:
-        return handOut(this.create(request.u32(0), placeAt(16)));
+        return handOut(this.create(request, request.u32(0), placeAt(16)));
       case OPCODE.mkdir:
-        return handOut(this.create(S_IFDIR | request.u32(0), placeAt(8)));
+        return handOut(this.create(request, S_IFDIR | request.u32(0), placeAt(8)));
       case OPCODE.symlink:
-        return handOut(this.createSymbolicLink(placeAt(0), request.names(0)[1]!));
+        return handOut(this.createSymbolicLink(request, placeAt(0)));
       case OPCODE.link:
         return handOut(disk.names.link(disk.names.get(request.u64(0)), placeAt(8)));
       case OPCODE.unlink:
@@ -137,9 +138,9 @@ export class FileSystem {
         return this.rename(inode, request, { flags: request.u32(8), namesOffset: 16 });
 
       case OPCODE.create:
-        return this.openNew(this.create(request.u32(4), placeAt(16)));
+        return this.openNew(this.create(request, request.u32(4), placeAt(16)));
       case OPCODE.tmpfile:
-        return this.openNew(disk.createInode(request.u32(4)));
+        return this.openNew(this.createOwned(request, request.u32(4), inode));
       case OPCODE.open:
         return this.open(inode);
       case OPCODE.read:
@@ -185,7 +186,6 @@ export class FileSystem {
     }
   }
 
-  /** A change of owner needs no work, since the kernel accepts only the one user of the namespace. */
   private setAttributes(inode: Inode, request: FuseRequest): Reply {
     const fields = request.u32(0);
     if (fields & SETS.size) {
@@ -193,6 +193,8 @@ export class FileSystem {
       inode.markModified();
     }
     if (fields & SETS.mode) inode.mode = (inode.mode & S_IFMT) | (request.u32(68) & ~S_IFMT);
+    if (fields & SETS.uid) inode.uid = request.u32(76);
+    if (fields & SETS.gid) inode.gid = request.u32(80);
     if (fields & SETS.accessed) inode.accessedNs = request.timeNs(32, 56);
     if (fields & SETS.modified) inode.modifiedNs = request.timeNs(40, 60);
 
@@ -201,13 +203,22 @@ export class FileSystem {
     return attributesReply(inode);
   }
 
-  private create(mode: number, place: Place): Inode {
-    return this.disk.names.link(this.disk.createInode(mode), place);
+  private create(request: FuseRequest, mode: number, place: Place): Inode {
+    return this.disk.names.link(this.createOwned(request, mode, place.directory), place);
   }
 
-  private createSymbolicLink(place: Place, target: string): Inode {
-    const link = this.create(S_IFLNK | 0o777, place);
-    link.target = Buffer.from(target, 'latin1');
+  /** A directory with the setgid bit passes on its group, and to a subdirectory the bit too. */
+  private createOwned({ uid, gid }: FuseRequest, mode: number, parent: Inode): Inode {
+    const inheritedBit = parent.mode & SET_GROUP_ID;
+    const inode = this.disk.createInode((mode & S_IFMT) === S_IFDIR ? mode | inheritedBit : mode);
+    inode.uid = uid;
+    inode.gid = inheritedBit ? parent.gid : gid;
+    return inode;
+  }
+
+  private createSymbolicLink(request: FuseRequest, place: Place): Inode {
+    const link = this.create(request, S_IFLNK | 0o777, place);
+    link.target = Buffer.from(request.names(0)[1]!, 'latin1');
     return link;
   }
 

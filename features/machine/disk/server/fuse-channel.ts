@@ -26,9 +26,17 @@ export class FuseChannel {
   private readonly buffer = Buffer.alloc(MAX_WRITE_BYTES + HEADER_ROOM_BYTES);
   private isMounted = false;
 
-  /** Requests are served from the start, in case `mount` itself looks at the result. */
-  async mount(mountPoint: string, handler: RequestHandler): Promise<void> {
-    const options = ['--internal-only', '--no-canonicalize', '--no-mtab', '-o', MOUNT_OPTIONS];
+  /**
+   * Requests are served from the start, in case `mount` itself looks at the result.
+   * @param hasSeveralUsers admits all users of the namespace, and no process outside of it
+   */
+  async mount(
+    mountPoint: string,
+    handler: RequestHandler,
+    hasSeveralUsers: boolean,
+  ): Promise<void> {
+    const flags = hasSeveralUsers ? `${MOUNT_OPTIONS},allow_other` : MOUNT_OPTIONS;
+    const options = ['--internal-only', '--no-canonicalize', '--no-mtab', '-o', flags];
     const mounting = spawn('mount', [...options, '-t', 'fuse', 'quorate', mountPoint], {
       stdio: ['ignore', 'ignore', 'pipe', this.descriptor],
     });

@@ -58,6 +58,8 @@ export class FuseRequest {
   readonly opcode: number;
   readonly unique: bigint;
   readonly nodeId: number;
+  readonly uid: number;
+  readonly gid: number;
   readonly threadId: number;
   /** Valid only until the next request is read. */
   readonly body: Buffer;
@@ -66,6 +68,8 @@ export class FuseRequest {
     this.opcode = bytes.readUInt32LE(4);
     this.unique = bytes.readBigUInt64LE(8);
     this.nodeId = Number(bytes.readBigUInt64LE(16));
+    this.uid = bytes.readUInt32LE(24);
+    this.gid = bytes.readUInt32LE(28);
     this.threadId = bytes.readUInt32LE(32);
     this.body = bytes.subarray(REQUEST_HEADER_BYTES);
   }
@@ -132,7 +136,6 @@ export function initReply(maxReadaheadBytes: number): Buffer {
   });
 }
 
-/** Owner and group are zero: the user who runs Quorate is root of the namespace, and no other user exists there. */
 function writeAttributes(bytes: Buffer, inode: Inode, start: number): void {
   writeU64(bytes, inode.id, start);
   writeU64(bytes, inode.size, start + 8);
@@ -142,6 +145,8 @@ function writeAttributes(bytes: Buffer, inode: Inode, start: number): void {
   writeTime(bytes, inode.changedNs, start + 40, start + 56);
   bytes.writeUInt32LE(inode.mode >>> 0, start + 60);
   bytes.writeUInt32LE(inode.linkCount, start + 64);
+  bytes.writeUInt32LE(inode.uid, start + 68);
+  bytes.writeUInt32LE(inode.gid, start + 72);
   bytes.writeUInt32LE(BLOCK_BYTES, start + 80);
 }
 

@@ -17,6 +17,9 @@ export class Inode {
   journalledUs = 0;
   /** Likewise for an fdatasync, which ignores times, modes and names: when it was created, or its size or blocks changed. */
   layoutChangedUs = 0;
+  /** In the user namespace of the run, where 0 is the user who runs Quorate. */
+  uid = 0;
+  gid = 0;
   /** Set from a truncation to zero until the file is next closed. */
   isBeingReplaced = false;
   accessedNs = nowNs();

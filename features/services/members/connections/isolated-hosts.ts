@@ -8,14 +8,17 @@
 import type { Socket } from 'node:net';
 import type { ServedRunApi } from '../../../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
-import { commandPrograms } from '../../../../core/scenario/real-members.ts';
+import { commandPrograms, imagePrograms } from '../../../../core/scenario/real-members.ts';
 import type { NetworkCommand } from '../../../../core/simulator/host/outside/real-network.ts';
 import type { StartRequest } from '../../../../core/simulator/host/outside/stand-ins.ts';
+import { withoutTraps } from '../../../../core/workers/traps.ts';
 import type { KeeperLink } from '../../../machine/keeper/link.ts';
+import { findIdMaps } from '../../../machine/namespaces/id-ranges.ts';
 import { type HostContext, IsolatedHost } from '../../../machine/namespaces/isolated-host.ts';
 import { IsolatedNetwork } from '../../../machine/namespaces/isolated-network.ts';
 import { checkAccess, checkTools, withRemedy } from '../../../machine/namespaces/requirements.ts';
 import type { TcpEndpoint } from '../../../machine/network/firewall.ts';
+import type { StartedProcess } from '../process-table.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
 
 /** The simulated sshd does not speak the real protocol, so its port stays free. */
@@ -26,7 +29,7 @@ export async function openIsolation(cluster: ClusterModel): Promise<IsolatedNetw
   checkTools();
   let isolation: IsolatedNetwork | undefined;
   try {
-    isolation = await IsolatedNetwork.open();
+    isolation = await IsolatedNetwork.open(cluster.compose && findIdMaps());
     await checkAccess(isolation, projectDirectoriesOf(cluster));
     return isolation;
   } catch (error) {
@@ -39,6 +42,8 @@ export class IsolatedHosts implements ProcessNetwork {
   readonly directory: string;
   private readonly hosts: readonly IsolatedHost[];
   private readonly pending: { host: string; command: NetworkCommand }[] = [];
+  /** The main processes of the running containers. */
+  private containers: readonly StartedProcess[] = [];
   private isUpdateDue = false;
 
   /** Boots all hosts. @throws QuorateError services/no-isolation */
@@ -64,6 +69,7 @@ export class IsolatedHosts implements ProcessNetwork {
       isolation,
       disks,
       projectDirectories: projectDirectoriesOf(cluster),
+      hasContainers: imagePrograms(cluster).length > 0,
       startKeeper: (spawner) => keepers.start(spawner),
       nextBoot: () => ++boots,
       onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
@@ -71,6 +77,7 @@ export class IsolatedHosts implements ProcessNetwork {
 
     this.directory = isolation.directory;
     this.hosts = cluster.hosts.map((plan) => new IsolatedHost(plan, hostContext));
+    keepers.on('exit', (exited) => this.removeContainers((main) => main === exited));
     gateway.on('listening', () => this.scheduleUpdate());
     gateway.on('networkCommand', (host, command) => {
       this.pending.push({ host, command });
@@ -95,13 +102,32 @@ export class IsolatedHosts implements ProcessNetwork {
       this.hostNamed(host).connect(realPort);
   }
 
+  addContainer(main: StartedProcess): void {
+    this.setContainers([...this.containers, main]);
+  }
+
   stop(): Promise<void> {
+    this.containers = [];
     return this.onEachHost((host) => host.close());
   }
 
   /** The files belong to the namespaces. */
   close(): Promise<void> {
     return this.stop();
+  }
+
+  private removeContainers(hasEnded: (main: StartedProcess) => boolean): void {
+    if (this.containers.some(hasEnded))
+      this.setContainers(this.containers.filter((main) => !hasEnded(main)));
+  }
+
+  private setContainers(containers: readonly StartedProcess[]): void {
+    this.containers = containers;
+    const running = new Set(containers.map(({ host }) => host));
+    // An exit can arrive while a simulated process is waiting for a promise, and so counts as running.
+    withoutTraps(() => {
+      for (const { names } of this.hosts) names.setRunning(running);
+    });
   }
 
   /**
@@ -122,6 +148,8 @@ export class IsolatedHosts implements ProcessNetwork {
     await this.onEachHost(async (host) => {
       for (const sent of commands) if (sent.host === host.name) await host.execute(sent.command);
     });
+    this.removeContainers(({ host }) => !this.keeperOf(host));
+
     const simulated = this.hosts.flatMap((host) => this.simulatedServersOn(host));
     await this.onEachHost((host) => host.apply(simulated));
   }

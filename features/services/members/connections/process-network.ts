@@ -8,7 +8,7 @@ import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
 import type { KeeperLink } from '../../../machine/keeper/link.ts';
 import type { Keepers } from '../keepers.ts';
 import type { ProcessPacer } from '../pace.ts';
-import type { ProcessTable } from '../process-table.ts';
+import type { ProcessTable, StartedProcess } from '../process-table.ts';
 
 export interface ProcessNetwork {
   /** Contains the scratch and data directories of the run. */
@@ -21,6 +21,8 @@ export interface ProcessNetwork {
   connectToServers(member: StartRequest, servers: ServedRunApi['ports']): Promise<string>;
   /** Forwards the simulated connections that a member gets at `port` to its real port. */
   expose(member: StartRequest, port: number, realPort: number): void;
+  /** A container of a Compose project has its names from now on, until this process ends. */
+  addContainer(main: StartedProcess): void;
   /** Resolves when no process is left. Their files stay. */
   stop(): Promise<void>;
   /** Like `stop`, and removes the files that it owns. */

@@ -3,7 +3,7 @@
 import { connectString } from '../../../live/gateway/endpoints.ts';
 import type { IsolatedDisks } from '../../../machine/disk/isolated-disks.ts';
 import type { KeeperSpawner } from '../../../machine/keeper/link.ts';
-import { asOwnUser } from '../../../machine/namespaces/host-namespaces.ts';
+import { asOwnUser, withLoaderVariables } from '../../../machine/namespaces/host-namespaces.ts';
 import { spawnDetached } from '../../../machine/namespaces/isolated-network.ts';
 import { LOOPBACK } from '../../../machine/network/loopback.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
@@ -22,6 +22,7 @@ export function openSharedNetwork({ gateway, keepers, disks }: NetworkContext): 
     expose({ name }, port, realPort) {
       gateway.standIns.get(name)!.routes = [{ port, at: realPort, address: LOOPBACK }];
     },
+    addContainer() {},
     stop: () => keeper.stop(),
     close: () => keeper.close(),
   };
@@ -30,5 +31,9 @@ export function openSharedNetwork({ gateway, keepers, disks }: NetworkContext): 
 function spawnerWith({ pid, mountNamespace }: IsolatedDisks): KeeperSpawner {
   const namespaces = [`--user=/proc/${pid}/ns/user`, '--preserve-credentials', mountNamespace];
   return (command, stdio) =>
-    spawnDetached('nsenter', [...namespaces, ...asOwnUser(), ...command], stdio);
+    spawnDetached(
+      'nsenter',
+      [...namespaces, ...withLoaderVariables(), ...asOwnUser(), ...command],
+      stdio,
+    );
 }

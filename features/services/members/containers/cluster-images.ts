@@ -4,18 +4,31 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
+import { uniqueBy } from '../../../../core/base/util/lists.ts';
 import { displayPath } from '../../../../core/base/util/paths.ts';
+import { attachmentOf } from '../../../../core/plugin/declarations/attachments.ts';
+import {
+  type ServiceSettings,
+  serviceOn,
+} from '../../../../core/plugin/declarations/containers.ts';
 import { didYouMean } from '../../../../core/plugin/values/names.ts';
 import { findPlaceholders } from '../../../../core/plugin/values/placeholders.ts';
+import { formatList } from '../../../../core/plugin/values/problem.ts';
 import type { ProgramImage } from '../../../../core/result/result.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import { type ImageProgram, imagePrograms } from '../../../../core/scenario/real-members.ts';
 import { createTempDirectory } from '../../../../core/workers/temp-directory.ts';
+import { createOwnersLayer } from '../../../machine/images/owners-layer.ts';
 import { type Image, type LoadOptions, loadImage } from '../../../machine/images/store.ts';
-import { MOUNT_OVERLAY, NEW_NAMESPACES } from '../../../machine/keeper/containers.ts';
+import { overlayScript } from '../../../machine/keeper/containers.ts';
+import { kernelNameOf } from '../../../machine/namespaces/host-namespaces.ts';
+import { findIdMaps, idCountOf } from '../../../machine/namespaces/id-ranges.ts';
+import type { IsolatedNetwork } from '../../../machine/namespaces/isolated-network.ts';
 import { searchPath } from '../../../machine/tools/programs.ts';
 import { textsWithPlaceholders } from '../placeholders.ts';
+import { checkCopiedSizes } from './bind-sizes.ts';
 import { HostedImage } from './container.ts';
+import { healthcheckOf } from './health.ts';
 import { readDotenv } from './variable-files.ts';
 
 export class ClusterImages {
@@ -23,6 +36,10 @@ export class ClusterImages {
   private readonly images = new Map<string, Image>();
   /** By reference and path, since several programs often use one image. */
   private readonly loads = new Map<string, Promise<Image>>();
+  /** By the id of the image. */
+  private readonly ownersLayers = new Map<string, string>();
+  /** Until the run has its namespaces, the number that they are expected to have. */
+  private idCount: number;
 
   /** @throws QuorateError those of `add` */
   static async load(cluster: ClusterModel, options: LoadOptions): Promise<ClusterImages> {
@@ -31,10 +48,13 @@ export class ClusterImages {
     return images;
   }
 
-  constructor(private readonly cluster: ClusterModel) {}
+  constructor(private readonly cluster: ClusterModel) {
+    const idMaps = cluster.compose && findIdMaps();
+    this.idCount = idMaps ? idCountOf(idMaps) : 1;
+  }
 
   /**
-   * @throws QuorateError services/no-overlay, services/unset-variable, and those of `loadImage` and `HostedImage`
+   * @throws QuorateError services/no-overlay, services/unset-variable, services/no-healthcheck, services/bind-too-large, and those of `loadImage` and `HostedImage`
    */
   async add(program: ImageProgram, options: LoadOptions): Promise<void> {
     if (this.loads.size === 0) checkOverlays();
@@ -44,11 +64,31 @@ export class ClusterImages {
     const image = await this.loads.getOrInsertComputed(key, () => loadImage(plan, options));
     this.images.set(program.name, image);
 
-    const ownHosts = this.cluster.hosts.filter(({ roles }) => roles.includes(program.name));
+    const ownHosts = this.cluster.hosts.filter(
+      ({ name, roles }) => roles.includes(program.name) || serviceOn(plan, name),
+    );
     for (const { name: host } of ownHosts.length > 0 ? ownHosts : this.cluster.hosts) {
       this.onHost(program, host);
       checkDotenv(program, host);
+      checkAwaitedHealth(image, serviceOn(plan, host));
+      checkCopiedSizes(serviceOn(plan, host));
     }
+  }
+
+  /** Call before the first process starts. @throws QuorateError real/no-isolation */
+  async prepareOwners(isolation: IsolatedNetwork): Promise<void> {
+    this.idCount = isolation.idCount;
+    if (this.idCount === 1) return;
+
+    const composed = imagePrograms(this.cluster).filter(({ command }) => command.image.compose);
+    const images = composed.map(({ name }) => this.images.get(name)!);
+    await Promise.all(
+      uniqueBy(images, ({ id }) => id).map((image, at) => {
+        const layer = join(isolation.directory, `owners-${at}`);
+        this.ownersLayers.set(image.id, layer);
+        return createOwnersLayer(image, layer, isolation);
+      }),
+    );
   }
 
   get results(): ProgramImage[] {
@@ -66,8 +106,23 @@ export class ClusterImages {
       ? undefined
       : roles.find((role) => this.images.get(role)?.id === image.id);
     const member = imagePrograms(this.cluster).find(({ name }) => name === memberName);
-    return new HostedImage(image, program, host, member);
+
+    const attachment = attachmentOf(this.cluster.compose?.attachments, host);
+    return new HostedImage(image, program, {
+      host,
+      hostname: kernelNameOf(attachment?.hostname ?? host),
+      hasNameServer: attachment !== undefined,
+      member,
+      idCount: this.idCount,
+      ownersLayer: this.ownersLayers.get(image.id),
+    });
   }
+}
+
+function checkAwaitedHealth({ config }: Image, service: ServiceSettings | undefined): void {
+  if (!service?.awaitedBy?.length || healthcheckOf(config, service)) return;
+  const facts = { name: service.name, dependents: formatList(service.awaitedBy) };
+  throw new QuorateError('services/no-healthcheck', facts);
 }
 
 function checkDotenv(program: ImageProgram, host: string): void {
@@ -90,8 +145,8 @@ function checkOverlays(): void {
   using directory = createTempDirectory('overlay');
   mkdirSync(join(directory.path, 'lower'));
   // Ctrl-C reaches this shell too, and must not skip its cleanup.
-  const script = `trap '' HUP INT TERM; trap 'umount root 2>/dev/null; rm -rf work' EXIT\n${MOUNT_OVERLAY}`;
-  const { stderr } = spawnSync('unshare', [...NEW_NAMESPACES, 'sh', '-c', script], {
+  const script = `trap '' HUP INT TERM; trap 'umount root 2>/dev/null; rm -rf work' EXIT\n${overlayScript(['lower'])}`;
+  const { stderr } = spawnSync('unshare', ['--map-root-user', '--mount', 'sh', '-c', script], {
     cwd: directory.path,
     env: { PATH: searchPath() },
     encoding: 'utf8',

@@ -1,13 +1,15 @@
 /** Turns the launch of a program into one inside its image. */
 
 import { mapValues } from '../../../../core/base/util/records.ts';
-import { containerLayers, startSettings } from '../../../../core/plugin/declarations/programs.ts';
+import { containerLayers } from '../../../../core/plugin/declarations/containers.ts';
+import { hasHealth, startSettings } from '../../../../core/plugin/declarations/programs.ts';
 import type { ImageProgram } from '../../../../core/scenario/real-members.ts';
 import type { StartRequest } from '../../../../core/simulator/host/outside/stand-ins.ts';
 import { withoutRemovedVariables } from '../../../../core/simulator/host/process/start-changes.ts';
 import type { Launch } from '../../../machine/keeper/protocol.ts';
 import { launchOf, type Member, placeholderFiller, withTypedVariables } from '../member.ts';
 import type { HostedImage } from './container.ts';
+import { healthOf } from './health.ts';
 import { readDotenv, readEnvFiles, type Variables } from './variable-files.ts';
 
 interface ImageStart {
@@ -15,12 +17,15 @@ interface ImageStart {
   readonly request: StartRequest;
   readonly member: Member;
   readonly runDirectory: string;
+  readonly dataDirectoryOf: (host: string) => string;
   /** Whether the process is a role of its host, rather than a client. */
   readonly isMember: boolean;
+  /** Whether it is a member, or a one-shot job of a Compose file. */
+  readonly isMain: boolean;
 }
 
 export function launchInImage(program: ImageProgram, start: ImageStart): Launch {
-  const { hosted, request, member, runDirectory, isMember } = start;
+  const { hosted, request, member, runDirectory, dataDirectoryOf, isMember, isMain } = start;
   const { image, stop = 'main-process' } = program.command;
   const dotenv = readDotenv(image);
   const fill = placeholderFiller(member, dotenv);
@@ -32,23 +37,28 @@ export function launchInImage(program: ImageProgram, start: ImageStart): Launch 
   const poll = pollArgs ? { ...launch.poll!, command: '', args: pollArgs } : launch.poll;
 
   const texts = [args, pollArgs ?? [], Object.values(env), Object.values(launch.files)].flat();
-  const { dataDirectory } = member;
-  const shared = [member.directory, dataDirectory].filter((directory) =>
+  const lent = [member.directory, member.dataDirectory].filter((directory) =>
     texts.some((text) => text.includes(directory)),
   );
 
+  const { service } = hosted;
+  const isInputOpen = isMain && service?.process?.keepsInputOpen;
+  const health = isMember && hasHealth(program) && healthOf(hosted.image.config, service, args);
+
   return {
     ...launch,
+    ...(isInputOpen && { input: { bytes: '', isLast: false } }),
+    ...(health && { health: { ...health, servedPorts: member.servedPorts } }),
     command: '',
     args,
     env,
     poll,
     stopsMainProcessOnly: stop === 'main-process',
-    container: hosted.container({ runDirectory, dataDirectory, shared, isMember }),
+    container: hosted.container({ runDirectory, dataDirectoryOf, lent, isMain }),
   };
 }
 
-/** By rising precedence: the image's variables, those of the member that a client joins, and the program's own. */
+/** By rising precedence: the variables of the image and of a Compose service, those of the member that a client joins, and the program's own. */
 function variablesOf(program: ImageProgram, { hosted, request, member }: ImageStart): Variables {
   const declaredBy = (owner: ImageProgram, change: StartRequest['change']) => {
     const { image } = owner.command;
@@ -66,7 +76,7 @@ function variablesOf(program: ImageProgram, { hosted, request, member }: ImageSt
 
   return withoutRemovedVariables({
     ...hosted.defaultVariables,
-    ...(hosted.member && declaredBy(hosted.member, undefined)),
+    ...(hosted.placement.member && declaredBy(hosted.placement.member, undefined)),
     ...declaredBy(program, request.change),
   });
 }

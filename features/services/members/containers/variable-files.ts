@@ -4,7 +4,7 @@ import { unique } from '../../../../core/base/util/lists.ts';
 import {
   allContainerLayers,
   type ImagePlan,
-} from '../../../../core/plugin/declarations/programs.ts';
+} from '../../../../core/plugin/declarations/containers.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import { imagePrograms } from '../../../../core/scenario/real-members.ts';
 import { readVariables } from '../../../compose/env-file.ts';
@@ -25,20 +25,23 @@ export function readEnvFiles(paths: readonly string[], outer: VariableLookup): V
   return Object.fromEntries(values);
 }
 
-/** The variables of each file, with their references resolved. */
+/** The variables of each file, and those that a Compose project has used, with their references resolved. */
 export function variablesInFiles(cluster: ClusterModel): Variables[] {
-  return imagePrograms(cluster).flatMap(({ command: { image } }) => {
+  const ofCompose = (cluster.compose?.variables ?? []).map(({ name, value }) => ({
+    [name]: value,
+  }));
+  const ofPrograms = imagePrograms(cluster).flatMap(({ command: { image } }) => {
     const dotenv = readDotenv(image);
     const files = allContainerLayers(image).flatMap(({ envFiles }) => envFiles);
     return [dotenv, ...files.map((path) => readEnvFiles([path], (name) => dotenv[name]))];
   });
+  return [...ofCompose, ...ofPrograms];
 }
 
 export function variableFilesOf(cluster: ClusterModel): string[] {
-  return unique(
-    imagePrograms(cluster).flatMap(({ command: { image } }) => [
-      ...(image.dotenv === undefined ? [] : [image.dotenv]),
-      ...allContainerLayers(image).flatMap(({ envFiles }) => envFiles),
-    ]),
-  );
+  const ofPrograms = imagePrograms(cluster).flatMap(({ command: { image } }) => [
+    ...(image.dotenv === undefined ? [] : [image.dotenv]),
+    ...allContainerLayers(image).flatMap(({ envFiles }) => envFiles),
+  ]);
+  return unique([...(cluster.compose?.variableFiles ?? []), ...ofPrograms]);
 }

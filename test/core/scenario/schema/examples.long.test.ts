@@ -122,11 +122,18 @@ describe('keys of a cluster', () => {
   test.each(entries(CLUSTER_KEYWORDS, CLUSTER_KEYS))(
     'the example for the cluster key %s is valid',
     async (name, { example }) => {
-      const own = ['hosts', 'extends', 'source'].includes(name)
+      const own = ['hosts', 'extends', 'source', 'compose'].includes(name)
         ? []
         : ['hosts: { m1: {}, m2: {} }'];
       if (name === 'programs') own.push('plugins: node');
-      const text = example.replace('../zk-ensemble/cluster.yaml', './cluster.yaml');
+      if (['services', 'ready-within'].includes(name)) own.push('compose: ./compose.yaml');
+      writeFileSync(
+        join(folder, 'compose.yaml'),
+        'services: { db: { image: db }, mailhog: { image: mail } }',
+      );
+      const text = example
+        .replace('../zk-ensemble/cluster.yaml', './cluster.yaml')
+        .replace('../compose', './compose');
       await isRight([...own, text.replace(', ./scheduler.ts', '')].join('\n'));
     },
   );

@@ -245,7 +245,7 @@ describe('file discovery', () => {
   });
 
   test('an unrelated file is an error if named, and ignored if found in a directory', async () => {
-    const named = await load(files, 'docker-compose.yaml');
+    const named = await load({ 'chart.yaml': 'apiVersion: v2' }, 'chart.yaml');
     expect(named.problems.map((problem) => problem.code)).toContain('language/unknown-key');
   });
 

@@ -10,16 +10,16 @@ import { expect, test } from 'vitest';
 import { SizeBudget } from '../../../../features/machine/images/bad-image.ts';
 import { loadImage } from '../../../../features/machine/images/store.ts';
 import { chooseUser } from '../../../../features/machine/images/user.ts';
-import { signalNumber } from '../../../../features/services/members/containers/container.ts';
+import { signalNumber } from '../../../../features/machine/tools/signals.ts';
 import {
   configOf,
   digestOf,
   dockerFiles,
   type Entry,
-  imageProject,
   ociFiles,
   tarOf,
-} from '../../services/members/containers/support.ts';
+} from '../../services/members/containers/archives.ts';
+import { imageProject } from '../../services/members/containers/support.ts';
 
 const link = (name: string, linkname: string): Entry => ({ name, linkname, type: 'symlink' });
 const hardLink = (name: string, linkname: string): Entry => ({ name, linkname, type: 'link' });
@@ -312,16 +312,29 @@ test('chooses the declared user, then that of the image, then the owner of the d
     { name: 'logs/', uid: 5 },
   ]);
   const choose = (declared: string | undefined, config: object, ...dataPaths: string[]) =>
-    chooseUser({ ...image, config }, { program: 'Db', declared, dataPaths });
+    chooseUser(
+      { ...image, config },
+      { program: 'Db', declared, dataPaths, addedGroups: [], isOnlyUser: true },
+    );
 
-  expect(choose('db:staff', { User: '7' })).toEqual({ uid: 999, gid: 50, home: '/home/db' });
-  expect(choose(undefined, { User: '7' }, '/data')).toEqual({ uid: 7, gid: 0, home: '/' });
+  expect(choose('db:staff', { User: '7' })).toEqual({
+    uid: 999,
+    gid: 50,
+    groups: [50],
+    home: '/home/db',
+  });
+  expect(choose(undefined, { User: '7' }, '/data')).toEqual({
+    uid: 7,
+    gid: 0,
+    groups: [0],
+    home: '/',
+  });
   expect(choose(undefined, { User: 'root' }, '/data', '/other')).toMatchObject({
     uid: 999,
     gid: 997,
   });
   expect(choose(undefined, { WorkingDir: '/data' })).toMatchObject({ uid: 999 });
-  expect(choose(undefined, {})).toEqual({ uid: 0, gid: 0, home: '/root' });
+  expect(choose(undefined, {})).toEqual({ uid: 0, gid: 0, groups: [0], home: '/root' });
   expect(() => choose(undefined, {}, '/data', '/logs')).toThrow(
     'several users (/data to 999, /logs to 5)',
   );
@@ -330,6 +343,6 @@ test('chooses the declared user, then that of the image, then the owner of the d
 
 test('reads a stop signal in each of its forms', () => {
   expect(
-    ['SIGINT', 'quit', '9', 'SIGRTMIN+3', undefined].map((text) => signalNumber(text)),
-  ).toEqual([2, 3, 9, 37, 15]);
+    ['SIGINT', 'quit', '9', 'SIGRTMIN+3', 'SIGBOGUS'].map((text) => signalNumber(text)),
+  ).toEqual([2, 3, 9, 37, undefined]);
 });

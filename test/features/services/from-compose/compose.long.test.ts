@@ -10,7 +10,7 @@ import { buildImage, imageProject, PROJECTS } from '../members/containers/suppor
 
 const cannotRun = lacksDisks || missing('redis-server', 'redis-server', '--version') !== undefined;
 
-async function convertAndRun(dotenv: string, ...args: string[]) {
+async function initAndRun(dotenv: string, ...args: string[]) {
   const { root, run } = imageProject({ '.env': dotenv });
   cpSync(join(PROJECTS, 'redis'), root, { recursive: true });
   buildImage('redis', join(root, 'images/redis.tar'));
@@ -23,7 +23,14 @@ async function convertAndRun(dotenv: string, ...args: string[]) {
 test.skipIf(cannotRun)(
   'the first scenario passes as it is',
   async () => {
-    const { code, stdout } = await convertAndRun('', 'first.yaml', '--param', 'outage=200ms');
+    const { code, stdout } = await initAndRun(
+      '',
+      'first.yaml',
+      '--param',
+      'outage=200ms',
+      '--param',
+      'aftermath=1s',
+    );
     expect(stdout).toContain('fault: power-off, host: sentinel3');
     expect(code).toBe(0);
   },
@@ -33,7 +40,7 @@ test.skipIf(cannotRun)(
 test.skipIf(cannotRun)(
   'without fsync, a write is lost',
   async () => {
-    const { code, stdout } = await convertAndRun('FSYNC=no', 'writes.yaml');
+    const { code, stdout } = await initAndRun('FSYNC=no', 'writes.yaml');
     expect(stdout).toMatch(/acknowledged writes? of `users` (is|are) lost/);
     expect(code).toBe(1);
   },
@@ -44,12 +51,14 @@ test.skipIf(cannotRun)(
   'a member that writes nothing gets no note that would fail a strict run',
   async () => {
     const compose =
-      'services: { app: { image: app, command: sleep 600, healthcheck: { test: exit 0 } } }';
+      'services: { app: { image: app, command: sleep 600, healthcheck: { test: exit 0, interval: 1s } } }';
     const { root, run } = imageProject({ 'compose.yaml': compose });
     buildImage('redis', join(root, 'images/app.tar'));
     await run('init --compose compose.yaml');
 
-    const { code, stdout } = await run('run --allow-commands --no-strict --param outage=200ms');
+    const { code, stdout } = await run(
+      'run --allow-commands --no-strict --param outage=200ms --param aftermath=1s',
+    );
     expect(code).toBe(0);
     expect(stdout).not.toContain('check/real-disk');
   },

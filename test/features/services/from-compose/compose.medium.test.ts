@@ -1,177 +1,258 @@
-/** What `init --compose` writes, says and refuses. Every project that it writes must be valid. */
+/** How a Compose project is read as a cluster, and what `init --compose` writes, says and refuses. */
 
-import { cpSync, mkdirSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { loadProject } from '../../../../features/project/load-project.ts';
 import { quorate } from '../../../support/cli.ts';
 import { tempProject } from '../../../support/temp-project.ts';
 import { PROJECTS } from '../members/containers/support.ts';
 
+const textOf = (compose: object | string) =>
+  typeof compose === 'string' ? compose : stringify({ services: compose });
+
 async function init(compose: object | string, files: Record<string, string> = {}) {
-  const text = typeof compose === 'string' ? compose : stringify({ services: compose });
-  const project = tempProject({ 'compose.yaml': text, ...files });
+  const project = tempProject({ 'compose.yaml': textOf(compose), ...files });
   return { ...project, ...(await project.run('init tests --compose compose.yaml')) };
 }
 
-async function convert(compose: object | string, files: Record<string, string> = {}) {
+/** Every project that `init` writes must be valid. */
+async function read(compose: object | string, files: Record<string, string> = {}) {
   const project = await init(compose, files);
   expect(project).toMatchObject({ code: 0, stderr: '' });
   expect((await project.run('validate tests')).stdout).toMatch(/no problems\n/);
-  return { ...project, ...parse(project.read('tests/cluster.yaml')) };
+  return { ...project, ...(await load(project.root, 'tests/cluster.yaml')) };
 }
 
-const runsOf = (steps: { host?: string[]; run?: string }[]) =>
-  steps.flatMap(({ host, run }) =>
-    run ? `${host}: ${run.replace(/^nohup (\w+).*/, '$1 &')}` : [],
+async function load(root: string, file: string) {
+  const { problems, clusters } = await loadProject([file], { cwd: root });
+  expect(problems).toEqual([]);
+
+  const cluster = clusters[0]!;
+  const services = cluster.programs!.flatMap(({ command }) =>
+    Object.entries(command?.image?.compose?.services ?? {}),
   );
+  return { cluster, onHost: Object.fromEntries(services) };
+}
+
+function withAdditions(services: object, additions: object) {
+  const cluster = stringify({ compose: './compose.yaml', ...additions });
+  return tempProject({ 'compose.yaml': textOf(services), 'cluster.yaml': cluster });
+}
 
 test.each([
   ['etcd', 'Etcd on e1, e2, e3  (etcd, leader check, workload)'],
   ['redis', 'Redis on master, replica  (redis, leader check, workload)'],
   ['postgres', 'Postgres on primary, standby  (postgres, leader check, workload)'],
-  ['nats', 'Nats on n1, n2, n3  (nats, poll)'],
-])('converts the %s project', async (name, summary) => {
+  ['nats', 'Nats on n1, n2, n3  (nats, healthcheck)'],
+])('reads the %s project', async (name, summary) => {
   const { root, run } = tempProject();
   cpSync(join(PROJECTS, name), root, { recursive: true });
   expect((await run('init --compose .')).stdout).toContain(summary);
   expect((await run('validate')).stdout).toMatch(/no problems\n/);
 });
 
-test('similar services share a program, and keep their names and what differs', async () => {
+test('the cluster and its scenarios follow an edit of the Compose file', async () => {
+  const { write, run } = await read({ db: { image: 'db:1' } });
+  write('compose.yaml', textOf({ db: { image: 'db:2' }, queue: { image: 'queue' } }));
+
+  const { stdout } = await run('explain tests/first.yaml');
+  expect(stdout).toMatch(/image +db:2/);
+  expect(stdout).toContain('SERVICE queue, on queue');
+});
+
+test('a directory means its default files, and a list means just those', async () => {
+  const { root } = tempProject({
+    'compose.yaml': textOf({ db: { image: 'db', user: 'base' } }),
+    'compose.override.yaml': textOf({ db: { user: 'override' } }),
+    'test.yaml': textOf({ db: { user: 'test' } }),
+    'directory.yaml': 'compose: .',
+    'list.yaml': 'compose: [compose.yaml, test.yaml]',
+  });
+
+  expect((await load(root, 'directory.yaml')).onHost.db!.user).toBe('override');
+  expect((await load(root, 'list.yaml')).onHost.db!.user).toBe('test');
+  expect((await load(root, 'compose.yaml')).onHost.db!.user).toBe('base');
+});
+
+test('a Compose file is valid as a cluster file, and `init` names an override that it does not read', async () => {
+  const { run, stdout } = await read(
+    { db: { image: 'db' } },
+    { 'compose.override.yaml': textOf({ db: { user: 'a' } }) },
+  );
+  expect(stdout).toContain('`compose.override.yaml` is not read');
+  expect((await run('validate compose.yaml')).stdout).toMatch(/no problems\n/);
+});
+
+test('a variable of the shell overrides that of .env, and neither is written or shown', async () => {
+  vi.stubEnv('OF_BOTH', 'Zq8-sesame-41');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const db = { image: 'db', command: 'db ${OF_BOTH} ${OF_FILE}' };
+  const dotenv = 'OF_BOTH=hidden\nOF_FILE=Xk2-sesame-77';
+  const { onHost, root, read: textIn, stdout, run } = await read({ db }, { '.env': dotenv });
+
+  expect(onHost.db!.command).toEqual(['db', 'Zq8-sesame-41', 'Xk2-sesame-77']);
+  const written = readdirSync(join(root, 'tests')).map((name) => textIn(`tests/${name}`));
+  const explained = await run('explain tests/first.yaml');
+  expect(stdout + written + explained.stdout).not.toContain('sesame');
+});
+
+test('similar services share a program, and keep their names and addresses', async () => {
   const service = (number: number) => ({
     image: 'db:1',
     hostname: `node${number}`,
-    user: '999',
-    command: `db --id ${number} --motto "it's $$5"`,
-    environment: { SHARED: 'yes', ID: number },
+    command: `db --id ${number} --motto "it's $$5" '$\${{ host }}'`,
     networks: { default: { aliases: ['db'], ipv4_address: `10.0.0.${number + 1}` } },
-    healthcheck: { test: ['CMD', 'probe', `node${number}:80`], timeout: '3s' },
   });
-  const { programs, hosts } = await convert({
+  const { cluster, onHost } = await read({
     db1: service(1),
     db2: service(2),
     web: { image: 'db:1', scale: 2 },
   });
 
-  expect(programs.Db).toMatchObject({
-    user: '999',
-    env: { SHARED: 'yes' },
-    poll: { command: 'probe ${{ host }}:80', timeout: '3s' },
-    hosts: { node2: { command: `db --id 2 --motto 'it'\\''s $5'`, env: { ID: '2' } } },
+  const roles = cluster.hosts.map(({ name, roles }) => `${name} ${roles}`.trim());
+  expect(roles).toEqual(['node1 Db', 'node2 Db', 'web-1 Web', 'web-2 Web', 'client']);
+  expect(onHost.node2!.command).toEqual(['db', '--id', '2', '--motto', "it's $5", '${{ host }}']);
+  expect(cluster.hosts[0]).toMatchObject({
+    address: '10.0.0.2',
+    aliases: expect.arrayContaining(['db', 'db1']),
   });
-  expect(hosts.node1).toEqual({ roles: 'Db', aliases: ['db1', 'db'], ip: '10.0.0.2' });
-  expect(hosts['web-2'].aliases).toContain('web');
 });
 
-test('secrets stay in their files', async () => {
-  const db = {
-    image: 'redis',
-    env_file: 'db.env',
-    command: '--requirepass ${DB_PASSWORD} --port ${PORT}',
-  };
-  const files = { 'db.env': 'TOKEN=Zq8-sesame-41', '.env': 'DB_PASSWORD=Xk2-sesame-77\nPORT=7000' };
-  const { programs, root, read, stdout } = await convert({ db }, files);
+test('a bound directory is copied whatever its name, and a later mount replaces one at its target', async () => {
+  const base = { image: 'db', volumes: ['one:/a', './gone:/etc/gone'] };
+  const db = { extends: 'base', volumes: ['two:/a', './data:/etc/gone', './new:/b'] };
+  const text = stringify({ services: { base, db }, volumes: { one: {}, two: {} } });
+  const { onHost, root } = await read(text, { 'data/schema.sql': '' });
 
-  expect(programs.Redis).toMatchObject({
-    dotenv: '../.env',
-    'env-file': ['../db.env'],
-    command: '--requirepass ${{dotenv.DB_PASSWORD}} --port ${{dotenv.PORT}}',
+  const byTarget = Object.groupBy(onHost.db!.volumes, ({ target }) => target);
+  expect(byTarget).toMatchObject({
+    '/a': [expect.not.objectContaining({ store: expect.anything() })],
+    '/etc/gone': [{ source: join(root, 'data') }],
+    '/b': [{ startsEmpty: true }],
   });
-  expect(programs.Cli.entrypoint).toBe(
-    'redis-cli -p 7000 --no-auth-warning -a ${{dotenv.DB_PASSWORD}}',
-  );
-  const written = readdirSync(join(root, 'tests')).filter((name) => name !== '.github');
-  expect(stdout + written.map((name) => read(`tests/${name}`))).not.toContain('sesame');
 });
 
-test('data starts fresh, and other bound files are copied or read-only', async () => {
-  const volumes = [
-    'named:/a',
-    './new:/b',
-    './used:/var/lib/db',
-    './conf:/etc/db',
-    './conf/x:/x:ro',
-    './own:/data',
-    '/etc/localtime:/etc/localtime:ro',
-  ];
-  const db = { image: 'db', command: 'db /data/db.conf', volumes, secrets: ['key'] };
-  const text = stringify({ services: { db }, secrets: { key: { file: 'conf/x' } } });
-  const { programs, stdout } = await convert(text, {
-    'used/wal': '',
-    'conf/x': '',
-    'own/db.conf': '',
+test('says which volumes are on no disk, since containers share them', async () => {
+  const web = { image: 'web', scale: 2, volumes: ['uploads:/uploads', './conf:/conf:ro'] };
+  const { stdout } = await read(stringify({ services: { web }, volumes: { uploads: {} } }), {
+    'conf/a': '',
   });
-
-  expect(programs.Db.volumes).toEqual([
-    '/a',
-    '/b',
-    '/var/lib/db',
-    '../conf:/etc/db',
-    '../conf/x:/x:ro',
-    '../own:/data',
-    '../conf/x:/run/secrets/key:ro',
-  ]);
-  expect(stdout).toContain('`/var/lib/db` starts empty');
+  expect(stdout.match(/`.*` is shared/g)).toEqual(['`uploads` is shared']);
 });
 
-test('`depends_on` becomes a start order, and jobs run where they are needed', async () => {
-  const after = (name: string, condition: string) => ({
-    image: 'x',
-    depends_on: { [name]: { condition } },
-  });
-  const { stages, programs } = await convert({
-    web: after('schema', 'service_completed_successfully'),
-    schema: after('db', 'service_healthy'),
-    db: { image: 'x', healthcheck: { test: 'probe' } },
-    seed: after('web', 'service_started'),
-  });
-
-  expect(runsOf(stages.running)).toEqual([
-    'db: Db &',
-    'db: DbHealth',
-    'schema: Schema',
-    'web: Web &',
-  ]);
-  expect(runsOf(stages.formed)).toEqual(['seed: Seed']);
-  expect(programs.Db['formed-by']).toBe('formed');
-});
-
-test('a job also runs if no member has states', async () => {
-  const { stages } = await convert({ db: { image: 'x' }, 'db-init': { image: 'x' } });
-  expect(runsOf(stages.running)).toEqual(['db: Db &', 'db-init: DbInit']);
-});
-
-test('names each key that is not honoured, with its line', async () => {
-  const { stdout } = await convert(`services:
+test('names each key that is not honoured, until it is settled', async () => {
+  const { stdout, cluster, root, write } = await read(`services:
   a:
     image: x
-    ports:
-      - 80
     restart: always
-    read_only: true
+    mem_limit: 1g
     labels: { a: b }
-    networks: [front]
-    environment: [EMPTY=$UNSET]
-  b: { image: x, ports: [81], privileged: false }
-  c: { image: x, profiles: [debug] }
+    privileged: false
+    volumes: [outer:/o]
+    networks: { default: { ipv6_address: "::2" } }
+volumes: { outer: { external: true } }
+networks: { default: { driver: bridge, driver_opts: { com.docker.network.bridge.enable_icc: "false" } } }
 `);
-  const notes = stdout.match(/(?<=^ note {3}).*?` /gm);
-  expect(notes?.map((note: string) => note.trim())).toEqual([
-    'compose.yaml:12: `c`',
-    'compose.yaml:4, 11: `ports`',
-    'compose.yaml:6: `restart`',
-    'compose.yaml:7: `read_only`',
-    'compose.yaml:9: `networks`',
-    '`UNSET`',
+  const idsOf = ({ compose }: typeof cluster) => compose!.doubtfulKeys.map(({ id }) => id);
+  expect(idsOf(cluster)).toEqual([
+    'a.mem_limit',
+    'a.ipv6_address',
+    'a.volumes:/o',
+    'a.networks.default.driver_opts',
   ]);
+  expect(stdout).toContain('compose.yaml:5: `a.mem_limit` is not honoured');
+
+  write(
+    'settled.yaml',
+    'extends: ./tests/cluster.yaml\nsettled: [a.mem_limit, "a.volumes:/o", a.networks.default.driver_opts]',
+  );
+  expect(idsOf((await load(root, 'settled.yaml')).cluster)).toEqual(['a.ipv6_address']);
+});
+
+test('the services of one program cannot disagree on its states', async () => {
+  const services = { web1: { states: { up: 'one' } }, web2: { states: { up: 'two' } } };
+  const { run } = withAdditions({ web1: { image: 'web' }, web2: { image: 'web' } }, { services });
+  const { stdout, stderr } = await run('validate cluster.yaml');
+  expect(stdout + stderr).toContain('cluster/services-differ');
+});
+
+test('`explain` masks the values of each included project, and the words of one that is split', async () => {
+  const included = (name: string, value: string) => ({
+    [`${name}/compose.yaml`]: textOf({ [name]: { image: 'x', command: 'login ${PW}' } }),
+    [`${name}/.env`]: `PW='${value}'`,
+  });
+  const { run } = tempProject({
+    'compose.yaml': 'include: [a/compose.yaml, b/compose.yaml]',
+    ...included('a', 'Alpha1-sesame'),
+    ...included('b', 'Beta2-sesame sesame-word'),
+  });
+  const { stdout } = await run('explain compose.yaml');
+  expect(stdout).toContain('login');
+  expect(stdout).not.toContain('sesame');
+});
+
+test('additions go on top of their service', async () => {
+  const services = {
+    db: { image: 'db', ports: ['80:81'], volumes: ['./old:/data'] },
+    'db-init': { image: 'db' },
+    agent: { image: 'agent', network_mode: 'host' },
+  };
+  const db = { expose: [82], volumes: ['/data'], clients: { Sql: 'sql -q' }, states: { up: 'up' } };
+  const { root } = withAdditions(services, {
+    services: { db, 'db-init': { job: false }, agent: 'removed' },
+  });
+  const { cluster, onHost } = await load(root, 'cluster.yaml');
+
+  expect(onHost.db).toMatchObject({ ports: ['82/tcp'], volumes: [] });
+  expect(cluster.hosts.flatMap(({ roles }) => roles)).toEqual(['Db', 'DbInit']);
+  expect(cluster.programs!.map(({ name, states }) => [name, states !== undefined])).toEqual([
+    ['Db', true],
+    ['Sql', false],
+    ['DbInit', false],
+  ]);
+});
+
+test.each<[object, object, number]>([
+  [{}, {}, 150],
+  [{}, { 'ready-within': '15s' }, 45],
+  [{ start_period: '5m' }, { 'ready-within': '15s' }, 390],
+  [{ start_period: '5m' }, { services: { db: { 'ready-within': '20s' } } }, 20],
+])('with the healthcheck %j and %j, a service has %d s', async (times, additions, seconds) => {
+  const db = { image: 'db', healthcheck: { test: 'true', ...times } };
+  const { cluster } = await load(withAdditions({ db }, additions).root, 'cluster.yaml');
+  expect(cluster.programs![0]!.readyWithinUs).toBe(seconds * 1e6);
+});
+
+test.each<[object, RegExp]>([
+  [{ services: { bd: { job: true } } }, /cluster\.yaml:3.*`db`/s],
+  [{ services: { db: { volume: ['/a'] } } }, /cluster\.yaml:4.*`volumes`/s],
+  [{ services: { db: { expose: ['http'] } } }, /cluster\.yaml:5.*a port/s],
+  [{ settled: ['db.tty'] }, /cluster\.yaml:3.*cluster\/nothing-to-settle/s],
+  [{ 'ready-within': 'soon' }, /cluster\.yaml:2.*duration/s],
+  [{ compose: './gone.yaml' }, /cluster\.yaml:1.*gone\.yaml/s],
+  [{ compose: { file: 'compose.yaml' } }, /cluster\/compose-is-no-path/],
+  [
+    { compose: undefined, hosts: ['a'], services: {} },
+    /`services` has no effect without `compose`/,
+  ],
+])('rejects the cluster file %j', async (additions, message) => {
+  const { run } = withAdditions({ db: { image: 'db' } }, additions);
+  const { code, stdout, stderr } = await run('validate cluster.yaml');
+  expect(stdout + stderr).toMatch(message);
+  expect(code).toBe(2);
 });
 
 test.each<[object, string]>([
-  [{ a: { image: 'x', network_mode: 'host' } }, 'cannot convert `network_mode: host`'],
-  [{ a: { image: 'x', volumes: ['v:/v'] }, b: { image: 'x', volumes: ['v:/v:ro'] } }, 'shares `v`'],
+  [{ a: { image: 'x', network_mode: 'host' } }, 'cannot honour `network_mode: host`'],
+  [{ a: { image: 'x', volumes: ['v:/v'] } }, '`v` under the top-level `volumes`'],
+  [{ a: { image: 'x', networks: ['n'] } }, '`n` under the top-level `networks`'],
+  [{ a: { image: 'x', post_start: [{ command: 'x' }] } }, 'cannot honour `post_start`'],
+  [{ a: { image: 'x', stop_grace_period: 'soon' } }, 'compose.yaml:4'],
+  [{ a: { image: 'x', stop_signal: 'SIGBOGUS' } }, 'needs a signal'],
+  [{ a: { image: 'x', restart: 'sometimes' } }, 'compose.yaml:4'],
   [{ a: { image: 'x', volumes: ['/var/run/docker.sock:/sock'] } }, 'a container engine'],
-  [{ a: { image: 'x', volumes: ['./db.conf:/etc/db.conf'] } }, 'import/missing-file'],
   [{ a: { image: 'x', env_file: 'gone.env' } }, 'import/missing-file'],
   [{ a: { image: 'x', enviroment: {} } }, '`environment`'],
   [{ a: { image: 'x:${TAG}' } }, 'the variable `TAG` must have a value'],
@@ -191,7 +272,6 @@ test.each<[object, string]>([
   [{ a: { image: 'x', scale: -1 } }, 'needs a number'],
   [{ a: { image: 'x', command: "sleep 'x" } }, 'needs closed quotes'],
   [{ a: { image: 'x', volumes: [{ type: 'bind', target: '/x' }] } }, 'a source and a target'],
-  [{ a: { image: 'x', environment: { A: '$${{ b }}' } } }, 'begins a placeholder'],
   [{}, 'defines no Compose service'],
 ])('refuses %j, and writes nothing', async (services, text) => {
   const { code, stderr, root } = await init(services);
@@ -214,13 +294,13 @@ test.each<[object, string]>([
     'different ports',
   ],
 ])('adds no workload to %j', async (services, why) => {
-  const { stdout } = await convert(services);
+  const { stdout } = await read(services);
   expect(stdout).toContain(why);
   expect(stdout).not.toContain('writes.yaml');
 });
 
 test('imports Hadoop for the simulator, but runs ZooKeeper beside another service', async () => {
-  const real = await convert({
+  const real = await read({
     zookeeper: { image: 'zookeeper' },
     'kafka-master': { image: 'couchbase' },
   });
@@ -248,106 +328,26 @@ test('an import for the simulator does not need the value of `read_only`', async
   expect(await run('init tests --conf compose.yaml')).toMatchObject({ code: 0 });
 });
 
-test('commands and variables refer to the values of .env, whatever their names', async () => {
-  const db = {
-    image: 'db:${TAG_KEY}',
-    command: 'db "${ARGS}"',
-    environment: { A: '${ADMIN_PW}', B: '${HOOK}', DB_PASSWORD: '${BASE}' },
-    volumes: ['${SSL_KEY}:/key:ro'],
-    secrets: ['login'],
-  };
-  const dotenv =
-    'TAG_KEY=1\nARGS=--requirepass x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key\nHOOK=https://example.org/a1b2c3d4e5f6g7h8';
-  const text = stringify({ services: { db }, secrets: { login: { file: 'key' } } });
-  const { programs, secrets } = await convert(text, { '.env': dotenv, key: '' });
-
-  expect(programs.Db).toMatchObject({
-    image: 'db:1',
-    command: 'db ${{dotenv.ARGS}}',
-    env: { A: '${{dotenv.ADMIN_PW}}', B: '${{dotenv.HOOK}}', DB_PASSWORD: '${{dotenv.BASE}}' },
-    volumes: ['../key:/key:ro', '../key:/run/secrets/login:ro'],
-  });
-  expect(secrets).toEqual([{ file: '../key' }]);
-});
-
-test.each([
-  [{ services: { db: { image: 'db', command: 'db ${ARGS}' } } }, 'command'],
-  [{ services: { db: { image: 'db', environment: ['${PAIR}'] } } }, 'environment'],
-  [{ include: ['inner/compose.yaml'] }, 'environment'],
-])('%j is refused, since no reference could stand for its value', async (compose, key) => {
-  const { code, stdout, stderr } = await init(stringify(compose), {
-    '.env': 'ARGS=-a sesame\nPAIR=A=sesame',
-    'inner/compose.yaml': 'services: { db: { image: db, environment: { A: "${INNER}" } } }',
-    'inner/.env': 'INNER=sesame',
-  });
-
-  expect(code).toBe(2);
-  expect(stdout + stderr).toMatch(new RegExp(`\`${key}\`.* has a private value`));
-  expect(stdout + stderr).not.toContain('sesame');
-});
-
-test('names what is lost below the keys that it converts', async () => {
-  const services = {
-    a: {
-      image: 'x',
-      volumes: ['memory:/m', 'outer:/o:ro'],
-      networks: { default: { ipv6_address: '::2' } },
-    },
-    b: {
-      image: 'x',
-      healthcheck: { interval: '5s' },
-      depends_on: { a: { condition: 'service_healthy' } },
-    },
-  };
-  const volumes = { memory: { driver_opts: { type: 'tmpfs' } }, outer: { external: true } };
-  const { stdout } = await convert(stringify({ services, volumes }));
-
-  expect(stdout.match(/(?<=^ note .*\d: )`.*?` \w+/gm)).toEqual([
-    '`ipv6_address` is',
-    '`/o` starts',
-    '`ro` is',
-    '`healthcheck` relies',
-    '`a` relies',
-  ]);
-});
-
 test.for(['postgres', 'redis', 'etcd'])(
   "the workload of %s avoids the user's data",
   async (image) => {
-    const { read } = await convert({ db: { image } });
-    expect(new Set(read('tests/cluster.yaml').match(/\w*items/g))).toEqual(
-      new Set(['quorate_items']),
-    );
+    const { cluster } = await read({ db: { image } });
+    const names = JSON.stringify(cluster.programs![0]!.workload).match(/\w*_items|\bitems\b(?!")/g);
+    expect(new Set(names)).toEqual(new Set(['quorate_items']));
   },
 );
 
-test('a tmpfs stays one, in each way of writing it', async () => {
-  const db = { image: 'x', tmpfs: '/a:size=1m', volumes: [{ type: 'tmpfs', target: '/b' }] };
-  const { programs } = await convert({ db });
-  expect(programs.Db.volumes).toEqual(['tmpfs:/b', 'tmpfs:/a']);
-});
-
-test('says that a service is renamed, and quotes the directory in the next command', async () => {
-  const { root } = tempProject({ 'compose.yaml': 'services: { rest: { image: x } }' });
-  const { stdout } = await quorate(['init', 'my tests', '--compose', '.'], {}, root);
-  expect(stdout).toContain('`rest` is no valid name for a host');
-  expect(stdout).toContain("cd 'my tests' &&");
-});
-
-test('services of one program keep their own variables, and a note lists its lines in order', async () => {
-  const member = (id: string) => ({ image: 'db', ports: ['1'], environment: { ALL: 'a', ID: id } });
-  const { programs, stdout } = await convert({ db2: member('2'), db1: member('1') });
-
-  expect(programs.Db.env).toEqual({ ALL: 'a' });
-  expect(programs.Db.hosts).toEqual({ db1: { env: { ID: '1' } }, db2: { env: { ID: '2' } } });
-  expect(stdout).toMatch(/:4, 11: `ports`/);
-});
-
-test('an empty bound directory is a place for data, wherever it is mounted', async () => {
-  const { root, read } = tempProject({
-    'compose.yaml': 'services: { db: { image: db, volumes: ["./x:/x"] } }',
+test('the workflow is at the root of the repository, and builds before it pulls', async () => {
+  const { root, read: textIn } = tempProject({
+    '.git/HEAD': '',
+    'app/compose.yaml': textOf({ api: { build: '.' } }),
   });
-  mkdirSync(join(root, 'x'));
-  await quorate(['init', '--compose', '.'], {}, root);
-  expect(read('cluster.yaml')).toContain('volumes: [/x]');
+  const { stdout } = await quorate(['init', 'my tests', '--compose', '.'], {}, join(root, 'app'));
+  expect(stdout).toContain("cd 'my tests' &&");
+  expect(existsSync(join(root, 'app/my tests/.github'))).toBe(false);
+
+  const workflow = textIn('.github/workflows/quorate.yml');
+  const [job] = Object.values(parse(workflow).jobs);
+  expect(job).toMatchObject({ defaults: { run: { 'working-directory': 'app/my tests' } } });
+  expect(workflow).toMatch(/-f \.\.\/compose\.yaml build\n.* pull --ignore-buildable/);
 });

@@ -15,7 +15,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { start } from '../../../support/cli.ts';
 import '../../../support/seed.ts';
 import { lacksDisks } from '../../machine/disk/support.ts';
-import { dockerFiles, type Entry, imageProject, tarOf } from './containers/support.ts';
+import { dockerFiles, type Entry, tarOf } from './containers/archives.ts';
+import { imageProject } from './containers/support.ts';
 
 const MAIN = resolve('dist/cli/main.js');
 

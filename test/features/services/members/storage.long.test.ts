@@ -5,7 +5,8 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { lacksDisks } from '../../machine/disk/support.ts';
 import { IDLE, ONE, UNISOLATED } from '../support.ts';
-import { dockerFiles, imageProject, tarOf } from './containers/support.ts';
+import { dockerFiles, tarOf } from './containers/archives.ts';
+import { imageProject } from './containers/support.ts';
 
 const MAIN = resolve('dist/cli/main.js');
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { copyData } from '../../../../features/services/run-folder/data-copy.ts';
 import { project } from '../../../plugins/node/support.ts';
+import { tempProject } from '../../../support/temp-project.ts';
 
 const unixTest = test.skipIf(process.platform === 'win32');
 
@@ -22,7 +23,7 @@ unixTest('a copy counts no zeros, and names what it leaves out', () => {
   execFileSync('mkfifo', [join(source, 'pipe')]);
   const target = join(project({}), 'copy');
 
-  const omitted = copyData(source, target, ['MadeUp4711'], 200_000);
+  const omitted = copyData(source, target, { secrets: ['MadeUp4711'] }, 200_000);
 
   expect(Object.fromEntries(omitted.map(({ path, why }) => [path, why]))).toEqual({
     large: 'it exceeds the size limit',
@@ -40,7 +41,15 @@ unixTest('a copy counts no zeros, and names what it leaves out', () => {
 unixTest('a directory that was replaced with a link is not followed', () => {
   const root = project({});
   symlinkSync(project({ outside: 'private' }), join(root, 'data'));
-  expect(copyData(join(root, 'data'), join(root, 'copy'), [])).toEqual([
+  expect(copyData(join(root, 'data'), join(root, 'copy'), { secrets: [] })).toEqual([
     { path: '.', why: 'it is a symbolic link' },
+  ]);
+});
+
+test('leaves out the copy of a directory from outside the project', () => {
+  const { root } = tempProject({ 'data/own': 'a', 'data/creds/notes': 'b' });
+  const leftOut = { secrets: [], foreign: [join(root, 'data/creds')] };
+  expect(copyData(join(root, 'data'), join(root, 'copy'), leftOut)).toEqual([
+    { path: 'creds', why: 'it is no part of the project' },
   ]);
 });

@@ -73,6 +73,9 @@ const projects = await fc.sample(
 const PRINTS_ALL = `{ export -p; echo "$$@"; cat /run/secrets/* /conf/deep/prod.env; } | while read -r line; do
   echo "$$line"; echo "WARN got $$line" >&2; echo "$$line" >> /data/seen; done; echo finished; sleep 600`;
 
+/** The trace quotes a failed check. */
+const FAILS_ONCE = 'echo "$$@"; [ -e /tmp/checked ] || { : >/tmp/checked; exit 1; }';
+
 function filesOf(secrets): Record<string, string> {
   const lists = { dotenv: [], environment: [], args: [], check: [], envFile: [], mounted: [] };
   const secretFiles = new Map();
@@ -85,7 +88,11 @@ function filesOf(secrets): Record<string, string> {
     command: lists.args,
     environment: lists.environment,
     env_file: 'app.vars',
-    healthcheck: { test: ['CMD', 'bash', '-c', 'echo "$$@"', 'check', ...lists.check] },
+    healthcheck: {
+      test: ['CMD', 'bash', '-c', FAILS_ONCE, 'check', ...lists.check],
+      interval: '1s',
+      retries: 1,
+    },
     volumes: ['./conf:/conf:ro'],
     secrets: [...secretFiles.keys()],
   };
@@ -104,7 +111,6 @@ const FAILING = `
 cluster: ./cluster.yaml
 timeline:
   - { expect: { log: App, host: app, contains: finished }, within: 1m }
-  - { host: app, run: AppHealth }
   - { host: app, run: cat /var/log/App.log, expect: nothing }
 `;
 

@@ -172,6 +172,22 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '无法在浏览器中导入这个来源',
     '请用 `quorate ui` 打开项目，它会先完成导入。',
   ],
+  'cluster/compose-is-no-path': [
+    '`compose` 必须是文件或目录的路径，或者文件的列表',
+    '请写成 `compose: ../compose.yaml`。对服务的补充写在 `services` 下。',
+  ],
+  'cluster/compose-not-read': [
+    'Compose 项目运行的是真实进程，这里无法运行',
+    '请用 `quorate run --allow-commands` 运行场景。',
+  ],
+  'cluster/nothing-to-settle': [
+    '`{id}` 不是 Compose 文件中 Quorate 未支持的键',
+    '请删除它，或者写成 `SERVICE.KEY`。',
+  ],
+  'cluster/services-differ': [
+    '程序 `{program}` 的另一个服务有不同的 `{key}`',
+    '请只写一次，并让它适用于所有这些服务。',
+  ],
   'cluster/host-not-in-source': [
     '来源中没有主机 `{host}`',
     '请删除这一项。要添加主机，请列出它的 `daemons`。',
@@ -737,6 +753,18 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
   'check/member-exited': [
     '{host} 上的 {role} 以状态 {status} 退出，但没有任何步骤停止过它',
     '请用 `--keep-logs` 查看它的输出。检查所期望的退出（如 `is: gone`）不会使严格运行失败。',
+  ],
+  'check/member-restarted': [
+    '{host} 上的 {role} 的重启策略已生效{times}，最近一次是在退出状态 {status} 之后',
+    '要限制重启次数，请检查指标 `node.restarts`。',
+  ],
+  'check/recovery-unproved': [
+    '没有证据表明 {host} 上的 {role} 已经恢复：它没有健康检查，也没有打开任何声明的端口',
+    '请在 Compose 文件中给它加上 `healthcheck` 或 `expose`，或在集群文件中加上 `states`。',
+  ],
+  'check/compose-key': [
+    '`{service}` 的 `{key}` 没有生效',
+    '如果它与这个测试无关，请把 `{id}` 加入集群文件的 `settled`。',
   ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
   'check/data-outside-disk': [

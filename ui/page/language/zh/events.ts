@@ -19,6 +19,8 @@ export const EVENTS: Readonly<Record<string, string | ((facts: Facts) => string)
   'process/started': ({ argvCount }) => (Number(argvCount) > 1 ? '启动：{argv}' : '启动'),
   'process/exited': ({ signal }) =>
     signal === 'POWER' ? '随断电而消失' : signal ? '因 SIG{signal} 而退出' : '退出，退出码 {code}',
+  'process/restarted': '以退出码 {status} 退出后，由重启策略重新启动',
+  'process/given-up': '重启策略的重试次数已用完，不再启动',
   'process/stopped': '被冻结',
   'process/continued': '继续运行',
   'process/timed-out': ({ ms }) => (ms === '0' ? '{%label}：无限期等待' : '{%label}：超时'),

@@ -1030,6 +1030,32 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'starts-promise-after': '{1} 已承诺 {3}，启动时的承诺却是 {2}',
   'still-active-without': '{1} 失去 ZooKeeper 后仍是 active',
   'member-exited-at-start': '{2} 上的 {1} 在时间线开始之前就以状态 {3} 退出了',
+  'no-daemon-on': '{1} 上没有正在运行的守护进程',
+  'declare-job': '如果它是一次性任务，请在集群文件的 `services` 下给它加上 `job: true`。',
+  'dependency-unhealthy': '{2} 上的 {1} 不健康，因此 Compose 不会启动 {3}：{4}',
+  'raise-start-period': '如果它只是启动较慢，请调大 `start_period` 或 `retries`。',
+  'raise-ready-within-or-check':
+    '如果 `{1}` 需要更长的启动时间，请调大 `ready-within`。否则，请检查它的健康检查和端口，并用 `--keep-logs` 查看它的输出。',
+  'get-subordinate-ids':
+    '它的镜像需要多个用户，而你没有从属 ID。请安装 `uidmap`，并运行 `sudo usermod --add-subuids 100000-165535 --add-subgids 100000-165535 $USER`。或者把 `user` 设为运行该服务的用户。',
+  'awaits-healthcheck': '上一次故障之后，{2} 上的 {1} 还没有响应健康检查',
+  'fewer-ports': '{2} 上的 {1} 只打开了先前的部分端口：{3}',
+  'list-lasting-ports':
+    '请给它加上 `healthcheck`，或在集群文件的 `services` 中，把它始终打开的端口列在 `expose` 下。',
+  'still-exiting': '运行结束时，{2} 上的 {1} 仍在以状态 {3} 反复退出',
+  'heal-and-await':
+    '请恢复所有故障，然后期望 `cluster: whole`。如果它本来就会退出，请豁免这条提示。',
+  'restart-loop': '{2} 上的 {1} 反复以状态 {3} 退出，已被重启{4}',
+  'read-kept-output': '请用 `--keep-logs` 查看它的输出。',
+  once: '一次',
+  'n-times': ' {1} 次',
+  'compose-key-needs': '`{2}` 的 `{1}` 没有生效，因为{3}',
+  'hard-limit-too-low': '它超过了本机的硬限制',
+  'needs-several-users': '它需要容器中有多个用户',
+  'settle-compose-key': '如果它与这个测试无关，请把 `{1}` 加入集群文件的 `settled`。',
+  'a-port': '一个端口',
+  'a-service': '服务',
+  'map-of-additions': '一个映射（例如 `{ volumes: [/data] }`），或 `removed`',
   'command-stays-in-foreground': '该命令必须一直在前台运行。',
   'poll-too-late':
     '新的领导者可能在下一次轮询之前就开始动作，所以 `exclusive` 需要来自输出行的状态',

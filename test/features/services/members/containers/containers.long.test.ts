@@ -9,7 +9,8 @@ import { start } from '../../../../support/cli.ts';
 import { tempProject } from '../../../../support/temp-project.ts';
 import { lacksDisks } from '../../../machine/disk/support.ts';
 import { missing } from '../../../serve/clients/missing.ts';
-import { buildImage, configOf, dockerFiles, imageProject, tarOf } from './support.ts';
+import { configOf, dockerFiles, tarOf } from './archives.ts';
+import { buildImage, imageProject } from './support.ts';
 
 const cannotRun = lacksDisks || missing('redis-server', 'redis-server', '--version') !== undefined;
 const built = mkdtempSync(join(tmpdir(), 'quorate-images-'));
@@ -147,7 +148,7 @@ test.skipIf(cannotRun)(
     ];
     const { code, stdout } = await run({}, timeline);
     expect(code).toBe(1);
-    expect(stdout).toContain('s1 has written `/tmp/db` outside its volumes');
+    expect(stdout).toContain('s1 has written `/tmp/db` outside its own volumes');
   },
 );
 

@@ -1,8 +1,9 @@
 # The unsafe setting is FSYNC=no in .env.
 x-sentinel: &sentinel
   image: redis
-  command: redis-sentinel /etc/sentinel/sentinel.conf
-  volumes: ["./sentinel:/etc/sentinel"]
+  # Each rewrites its configuration, so it needs a copy of its own.
+  command: sh -c '[ -e sentinel.conf ] || cat /etc/sentinel/sentinel.conf >sentinel.conf; exec redis-sentinel sentinel.conf'
+  volumes: ["./sentinel:/etc/sentinel:ro"]
   depends_on:
     master: { condition: service_healthy }
 
@@ -10,6 +11,7 @@ services:
   master:
     image: redis
     command: --protected-mode no --appendonly yes --appendfsync ${FSYNC:-always} --repl-diskless-sync-delay 0
+    expose: [6379]
     healthcheck: { test: "redis-cli -e ping" }
   replica:
     image: redis

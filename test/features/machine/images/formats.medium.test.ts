@@ -15,9 +15,9 @@ import {
   digestOf,
   dockerFiles,
   type Entry,
-  imageProject,
   tarOf,
-} from '../../services/members/containers/support.ts';
+} from '../../services/members/containers/archives.ts';
+import { imageProject } from '../../services/members/containers/support.ts';
 
 const LAYER = await tarOf([{ name: 'a', text: 'one' }]);
 
