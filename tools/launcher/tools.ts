@@ -143,6 +143,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[COUNT] [FIRST_SEED]',
     command: [...STRIP_TYPES, 'tools/record/record-ext4.ts'],
   },
+  'record:docker': {
+    about: 'record what the processes of generated Compose projects see in Docker',
+    usage: '[COUNT] [FIRST_SEED] [FILE]',
+    command: [...STRIP_TYPES, 'tools/record/record-docker.ts'],
+  },
   'record:getters': {
     about: 'list the properties that release lines parse differently',
     usage: 'JAR_DIRECTORY',
