@@ -116,6 +116,7 @@ export const COMPARISONS = {
     beside('The active ResourceManager is killed', 'yarn-ha/resourcemanager-killed.yaml'),
     beside('A RegionServer is killed', 'hbase/regionserver-killed.yaml'),
   ],
+  docker: [beside('Six containers', 'six containers, up and down')],
   others: [
     mesh(5),
     mesh(30),

@@ -5,6 +5,7 @@
  * `quorate serve` beside Apache's server, and `--only <pattern>` the cases whose names match it,
  * also those that take minutes. `--documented` measures the cases of docs/evidence/performance.md.
  * `--beside-software` measures only scenarios on the real ZooKeeper, Hadoop and HBase.
+ * `--beside-docker` measures only the start and end of a Compose project.
  * `--beside-build <dist>` only compares CPU time and memory with another build, in `--pairs <n>` of runs.
  * With `--instructions` it compares instruction counts instead, and exits with 1 if a case has grown too much.
  * With `--shipped <seed>` it compares the cost of strict mode on a sample of files, also for `--executor inline`.
@@ -17,6 +18,7 @@ import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
 import { timeAssess } from './assess.ts';
 import { type BesideBuild, besideBuild, casesMatching, median, ownRatios } from './beside-build.ts';
+import { besideDocker } from './beside-docker.ts';
 import { besideMiniCluster } from './beside-mini-cluster.ts';
 import { besideReal } from './beside-real.ts';
 import { besideSoftware } from './beside-software.ts';
@@ -157,6 +159,15 @@ function compareWithSoftware(): void {
   for (const times of besideSoftware()) printBeside(times);
 }
 
+function compareWithDocker(): void {
+  process.stdout.write('\nWall time of a Compose project: ours, Docker, how much better\n');
+  try {
+    printBeside(besideDocker());
+  } catch (reason) {
+    process.stdout.write(`skipped: ${(reason as Error).message}\n`);
+  }
+}
+
 function printBeside({ name, oursMs, theirsMs }: TimesBeside): void {
   keep(`${name}, theirs`, false, theirsMs);
   const better = `${(theirsMs / oursMs).toFixed(2)}x`;
@@ -165,9 +176,13 @@ function printBeside({ name, oursMs, theirsMs }: TimesBeside): void {
 }
 
 async function compareWithFile(): Promise<void> {
-  const asked = ['--beside-real', '--beside-others', '--beside-software', '--documented'].filter(
-    (one) => process.argv.includes(one),
-  );
+  const asked = [
+    '--beside-real',
+    '--beside-others',
+    '--beside-software',
+    '--beside-docker',
+    '--documented',
+  ].filter((one) => process.argv.includes(one));
   const isAsked = (part: string) => asked.length === 0 || asked.includes(part);
   if (isAsked('--documented')) {
     const wanted = FIGURES.filter(({ name, isLong = false }) => {
@@ -192,6 +207,7 @@ async function compareWithFile(): Promise<void> {
     });
     if (skipped !== undefined) process.stdout.write(`skipped: ${skipped}\n`);
   }
+  if (only === undefined && isAsked('--beside-docker')) compareWithDocker();
   if (asked.includes('--beside-software')) compareWithSoftware();
   if (process.argv.includes('--save') || !before) {
     const kept: Kept = {

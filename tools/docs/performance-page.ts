@@ -32,6 +32,7 @@ export function performancePage(): string {
     files: tableOf(['Executor', 'CPU time', 'Peak memory'], DOCUMENTED.files),
     large: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.large),
     software: tableOf(['Scenario', 'Simulated', 'Real'], COMPARISONS.software),
+    docker: tableOf(['Project', 'Quorate', 'Docker'], COMPARISONS.docker),
     others: tableOf(['Case', 'Quorate', 'The other tool'], COMPARISONS.others),
   });
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds an image from installed programs, without an engine, a registry or root: build-image.sh NAME ARCHIVE
+# Builds an image from installed programs, without an engine, a registry or root: build-image.sh NAME ARCHIVE [TAG]
 # Each is laid out like the official image of that name, and has an entrypoint that behaves alike.
 # Debian packages: etcd-server and etcd-client, redis-server, postgresql, or nats-server.
 set -euo pipefail
@@ -78,6 +78,6 @@ cat >config.json <<END
 { "architecture": "$(dpkg --print-architecture)", "os": "linux", "config": { $config },
   "rootfs": { "type": "layers", "diff_ids": ["$(digest 1.tar)", "$(digest 2.tar)"] } }
 END
-echo "[{ \"Config\": \"config.json\", \"RepoTags\": [\"$name:latest\"], \"Layers\": [\"1.tar\", \"2.tar\"] }]" >manifest.json
+echo "[{ \"Config\": \"config.json\", \"RepoTags\": [\"${3:-$name}:latest\"], \"Layers\": [\"1.tar\", \"2.tar\"] }]" >manifest.json
 mkdir -p "$(dirname "$archive")"
 tar -cf "$archive" manifest.json config.json 1.tar 2.tar
