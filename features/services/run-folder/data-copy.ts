@@ -14,7 +14,7 @@ const TOO_LARGE = 'it exceeds the size limit';
 
 interface LeftOut {
   readonly secrets: readonly string[];
-  /** The absolute paths of copies of the user's other files, such as `~/.aws`. */
+  /** The copies of the user's other files, such as `~/.aws`, relative to the source. */
   readonly foreign?: readonly string[];
 }
 
@@ -65,8 +65,7 @@ class DataCopy {
   private visit(path: string): string | undefined {
     const status = lstatSync(join(this.source, path));
     if (this.hasSecret(Buffer.from(basename(path)))) return 'its name contains a secret';
-    if (this.leftOut.foreign?.includes(join(this.source, path)))
-      return 'it is no part of the project';
+    if (this.leftOut.foreign?.includes(path)) return 'it is no part of the project';
     if (status.isSymbolicLink()) return 'it is a symbolic link';
     if (status.size > MAX_FILE_LENGTH_MIB * MIB) return TOO_LARGE;
     if (status.isFile()) return void this.files.push({ path, size: status.size });

@@ -3,7 +3,7 @@
  * the end. `complete.ts` adds what depends on the final verdict.
  */
 
-import { join, posix } from 'node:path';
+import { join, posix, relative } from 'node:path';
 import { createParentDirectory, replaceFile } from '../../../core/base/output/write-file.ts';
 import { unique } from '../../../core/base/util/lists.ts';
 import { SECRET_MASK } from '../../../core/base/util/secret-names.ts';
@@ -89,13 +89,12 @@ export class KeptOutput {
       ]),
     );
 
-    const foreign = members
+    const storesFromOutside = members
       .flatMap(({ launch }) => launch.container?.stores ?? [])
-      .flatMap(({ path, seed }) =>
-        seed?.kind === 'machine' && seed.isOutsideProject ? reach(path) : [],
-      );
+      .filter(({ seed }) => seed?.kind === 'machine' && seed.isOutsideProject);
 
     for (const [copy, source] of sourcesByCopy) {
+      const foreign = storesFromOutside.map(({ path }) => relative(source, path));
       for (const { path, why } of copyData(reach(source), join(this.directory, copy), {
         secrets,
         foreign,

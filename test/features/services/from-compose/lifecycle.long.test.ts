@@ -1,12 +1,13 @@
 /** The verdicts on services that recover, restart or fail to. `docker/` compares what they see with Docker. */
 
-import { symlinkSync } from 'node:fs';
+import { globSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { findIdMaps } from '../../../../features/machine/namespaces/id-ranges.ts';
 import { play } from '../../../support/play.ts';
 import { scratchDirectory } from '../../../support/scratch.ts';
+import { tempProject } from '../../../support/temp-project.ts';
 import { lacksDisks } from '../../machine/disk/support.ts';
 import { imageProject } from '../members/containers/support.ts';
 import { buildImages } from './docker/images.ts';
@@ -24,12 +25,8 @@ function service(script: string, keys: object = {}) {
   return { image: 'plain', command: ['sh', '-c', script.replaceAll('$', () => '$$')], ...keys };
 }
 
-function playStack(
-  services: object,
-  timeline: object[],
-  { cluster = {}, topLevel = {}, strict = false } = {},
-) {
-  const { root } = imageProject({
+function stackProject(services: object, timeline: object[], { cluster = {}, topLevel = {} } = {}) {
+  const project = imageProject({
     'compose.yaml': stringify({ services, ...topLevel }),
     's.yaml': stringify({
       name: 's',
@@ -37,7 +34,12 @@ function playStack(
       timeline,
     }),
   });
-  symlinkSync(images, join(root, 'images'));
+  symlinkSync(images, join(project.root, 'images'));
+  return project;
+}
+
+function playStack(services: object, timeline: object[], { strict = false, ...additions } = {}) {
+  const { root } = stackProject(services, timeline, additions);
   return play(join(root, 's.yaml'), { allowCommands: true, strict });
 }
 
@@ -255,6 +257,20 @@ test('a job that does not end fails the start', async () => {
   const run = await playStack(services, [WHOLE], { cluster: { 'ready-within': '1s' } });
   expect(run.verdict).toBe('fail');
   expect(run.report()).toContain('DbInit');
+});
+
+test("a failed run keeps the data of its volumes, but not the user's files from outside the project", async () => {
+  const outside = tempProject({ notes: 'private' }).root;
+  const db = service(`echo own >/state/data; ${SERVE}`, {
+    expose: [7000],
+    volumes: [`${outside}:/creds`],
+  });
+  const timeline = [{ expect: { process: 'Db', host: 'db', is: 'gone' } }];
+  const { root, run } = stackProject({ db }, timeline);
+
+  expect(await run('run s.yaml --allow-commands --keep-logs logs')).toMatchObject({ code: 1 });
+  const kept = globSync('logs/s/db/data/*/*', { cwd: root });
+  expect(kept).toEqual(['logs/s/db/data/state/data']);
 });
 
 test('a key that is not honoured casts doubt on the run', async () => {

@@ -48,7 +48,7 @@ unixTest('a directory that was replaced with a link is not followed', () => {
 
 test('leaves out the copy of a directory from outside the project', () => {
   const { root } = tempProject({ 'data/own': 'a', 'data/creds/notes': 'b' });
-  const leftOut = { secrets: [], foreign: [join(root, 'data/creds')] };
+  const leftOut = { secrets: [], foreign: ['creds'] };
   expect(copyData(join(root, 'data'), join(root, 'copy'), leftOut)).toEqual([
     { path: 'creds', why: 'it is no part of the project' },
   ]);
