@@ -1,6 +1,6 @@
 /** Runs scenarios in worker threads. Every run returns a result, however it ends. */
 
-import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { Piscina } from 'piscina';
 import { fromPlainError } from '../../../core/base/errors/plain-error.ts';
 import type { QuorateError } from '../../../core/base/errors/quorate-error.ts';
@@ -158,11 +158,12 @@ export class RunPool {
 
     const deadline = new RunDeadline(request.timeoutMs, () => abort.abort(), stop);
     const { port1, port2 } = new MessageChannel();
-    port1.on('message', (message: RunMessage) => {
+    const onMessage = (message: RunMessage) => {
       if (message.kind === 'step') steps.push(message.step);
       if (message.kind === 'failed-check') failedRun = message.result;
       forward(message, request, port1);
-    });
+    };
+    port1.on('message', onMessage);
 
     const group = this.groupFor(request);
     group.runs++;
@@ -199,7 +200,7 @@ export class RunPool {
     } finally {
       group.runs--;
       this.finishedRuns++;
-      port1.close();
+      drainAndClose(port1, onMessage);
       watchdog.stop();
       deadline.stop();
       request.signal?.removeEventListener('abort', stop);
@@ -245,6 +246,13 @@ export class RunPool {
     this.stopFlags.add(flag);
     return flag;
   }
+}
+
+/** A run's result comes through another port, so it may overtake the last messages. Closing would drop them. */
+function drainAndClose(port: MessagePort, onMessage: (message: RunMessage) => void): void {
+  for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port))
+    onMessage(next.message);
+  port.close();
 }
 
 /** Forwards a worker's message to its listener. After an `ask` message, the run stays paused until it gets a reply. */
