@@ -3,7 +3,8 @@
  *
  * A healthcheck runs on Docker's schedule, and decides by Docker's rules. To save time, it also runs as soon as all ports
  * are open, and a pass then counts at once. It must not run earlier: PostgreSQL's entrypoint starts a temporary server
- * that passes `pg_isready`, and listens on no port.
+ * that passes `pg_isready`, and listens on no port. Once the run has asked for a recheck, as it does from its first
+ * fault on, the check is repeated often, since a long `interval` would hide a relapse.
  *
  * Without a check, the ports decide. A service may declare more than it opens, as with `expose: [3306, 33060]` for
  * MariaDB. So its first start is also over once some ports are open, and none has been added for `SETTLE_MS`. From then
