@@ -63,7 +63,7 @@ export class Recoveries implements RunObserver {
   }
 
   /** A step with `within` waits for the answers itself, so that their time counts. */
-  beforeStep(step: Step): Promise<void> | undefined {
+  prepareStep(step: Step): Promise<void> | undefined {
     if (!leaves(checksOf(step)).some(asksForReadiness)) return undefined;
     return this.refresh({ awaitsAnswers: step.verb === 'expect' && !step.within });
   }
