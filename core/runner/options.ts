@@ -17,14 +17,8 @@ import type { ConsoleOptions } from './plugin-console.ts';
 import type { EventBudget } from './replay/budget.ts';
 import type { Replay } from './replay/replay.ts';
 import type { RunExplainer } from './run-explainer.ts';
+import type { RunNotice } from './run-notice.ts';
 import type { RunSpecification } from './specification.ts';
-
-/** Why a run goes on after its last step. */
-export interface WatchWait {
-  /** The title of a check that has yet to last. Undefined if only a restarted member has yet to survive. */
-  readonly check: string | undefined;
-  readonly hasRestartedMember: boolean;
-}
 
 export interface RunOptions extends Omit<TimelineOptions, 'keepsMissedWait'>, ConsoleOptions {
   /** True in a sweep of many seeds. An unmet `sometimes` then does not fail the run, as another seed may meet it. */
@@ -57,8 +51,8 @@ export interface RunOptions extends Omit<TimelineOptions, 'keepsMissedWait'>, Co
   readonly abort?: AbortSignal;
   /** Called periodically with the virtual time in microseconds and the title of the current step. */
   readonly onProgress: (time: number, title: Text) => void;
-  /** Called when a run with real processes begins to wait for its watch. */
-  readonly onWatch?: (wait: WatchWait) => void;
+  /** Called by a run with real processes, which takes wall-clock time. */
+  readonly onNotice?: (notice: RunNotice) => void;
   /** An interactive client, such as a shell. Virtual time stops while the run waits for it. */
   readonly client?: InteractiveClient | undefined;
   /** Replaces the simulated mode, for real hosts or real processes. */

@@ -48,13 +48,15 @@ export default async function runMasked(
     keepLogs === undefined ? undefined : scanNamedFiles(scenario, inputs).mask,
   );
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
+  const onNotice: RunOptions['onNotice'] = (notice) =>
+    options.onNotice?.(withoutSecrets(notice, knownSecrets));
   const allSecrets = new SecretMask(knownSecrets, SecretMask.of(spellings));
   const keptOutput =
     keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file, allSecrets);
 
   const unmasked = await runWithCommands(
     scenario,
-    { ...options, onStep, areImagesChecked: true },
+    { ...options, onStep, onNotice, areImagesChecked: true },
     keptOutput,
     optionalSteps,
   );
@@ -95,7 +97,7 @@ export async function runWithCommands(
   const mode = servicesMode(
     resources,
     { commands, members, faults, stalls },
-    { images, kept: keptOutput, optionalSteps, onWatch: options.onWatch },
+    { images, kept: keptOutput, optionalSteps, onNotice: options.onNotice },
   );
 
   let mayFail = true;

@@ -32,6 +32,7 @@ import { RealProcesses } from './members/real-processes.ts';
 import type { RunResources } from './members/resources.ts';
 import type { StartedCommands } from './members/started-commands.ts';
 import { OutsideData } from './outside-data/outside-data.ts';
+import { ProgressNotices } from './progress-notices.ts';
 import { SERVICES_RULES } from './rules/index.ts';
 import type { KeptOutput } from './run-folder/kept-output.ts';
 import type { StallJudge } from './stalls/judge.ts';
@@ -51,13 +52,13 @@ interface ModeOptions {
   readonly images: ClusterImages;
   readonly kept: KeptOutput | undefined;
   readonly optionalSteps: readonly string[] | undefined;
-  readonly onWatch: RunOptions['onWatch'];
+  readonly onNotice: RunOptions['onNotice'];
 }
 
 export function servicesMode(
   resources: RunResources,
   { commands, members, faults, stalls }: RunRecords,
-  { images, kept, optionalSteps = [], onWatch }: ModeOptions,
+  { images, kept, optionalSteps = [], onNotice }: ModeOptions,
 ): RunMode {
   const { gateway, pace, pageFile, disks, usedPaths, isolation } = resources;
   return {
@@ -98,6 +99,7 @@ export function servicesMode(
       disks?.on('dataLoss', (host) => outsideData.onDataLoss(host));
 
       return compact([
+        onNotice && new ProgressNotices(timelineRun, onNotice),
         exits,
         ...stallObservers,
         outsideData,
@@ -105,8 +107,8 @@ export function servicesMode(
         starts,
         failOnUnhealthyDependency(timelineRun),
         new Recoveries(timelineRun, members, faults),
-        restartObserver(timelineRun, members, onWatch),
-        new RestartWatch(timelineRun, faults),
+        restartObserver(timelineRun, members, onNotice),
+        new RestartWatch(timelineRun, faults, onNotice),
         earlyEndObserver(histories, optionalSteps),
       ]);
     },

@@ -28,9 +28,9 @@ import type { InteractiveRun } from './interactive-run.ts';
 import { withLaterOutcome } from './later.ts';
 import type { ProgressLine } from './progress.ts';
 import type { TranscriptUpdates } from './rewrite.ts';
+import type { RunNotices } from './run-notices.ts';
 import { executorOf, type RunSettings } from './settings.ts';
 import type { SpareThreads } from './spare-threads.ts';
-import type { WatchNotices } from './watch-notices.ts';
 import type { Experiments } from './why.ts';
 
 export interface RunSession {
@@ -40,7 +40,7 @@ export interface RunSession {
   readonly progress?: ProgressLine | undefined;
   readonly pool: RunPool;
   readonly spareThreads?: SpareThreads | undefined;
-  readonly watchNotices?: WatchNotices | undefined;
+  readonly notices?: RunNotices | undefined;
   /** Unset for a recording, which has no files and starts no real process. */
   readonly loadAlone?: (file: string) => Promise<LoadedFiles>;
   readonly interruption: SignalHandler;
@@ -75,7 +75,7 @@ export async function executeRun(
   // A different trace on another executor would replace the failure.
   const onFailedCheck = looksFurther && !settings.verifyDeterminism ? onRepeat : undefined;
   const { result, chart } = await (interactiveRun ?? pool).run({ ...request, onFailedCheck });
-  session.watchNotices?.end(planned);
+  session.notices?.end(planned);
   const verified = await verifyTrace(result, planned, request, session);
   const explained = looksFurther
     ? await withLaterOutcome(verified, request, pool, onRepeat)
@@ -158,7 +158,7 @@ function requestFor(
     timeoutMs,
     signal,
     onStep,
-    onWatch: (wait) => session.watchNotices?.begin(planned, wait),
+    onNotice: (notice) => session.notices?.add(planned, notice),
     onProgress(timeMs, title) {
       progress?.update(planned, timeMs, reporter.mask.inData(title));
       reporter.notify('onProgress', timeMs, title, ref);

@@ -13,8 +13,8 @@ const DEFAULT_COLUMNS = 80;
 interface ActiveRun {
   readonly startedAt: number;
   text: string;
-  /** Replaces `text` once the run only waits. */
-  wait?: string;
+  /** Replaces `text` while the run only waits. */
+  wait?: string | undefined;
 }
 
 interface Output extends Pick<NodeJS.WriteStream, 'isTTY' | 'columns'> {
@@ -68,9 +68,9 @@ export class ProgressLine {
     if (entry) entry.text = `${humanDuration(timeMs)} virtual   ${title}   (${titleOf(run)})`;
   }
 
-  explainWait(run: PlannedRun, text: string): void {
+  explainWait(run: PlannedRun, text: string | undefined): void {
     const entry = this.active.get(run);
-    if (entry) entry.wait = `${text}   (${titleOf(run)})`;
+    if (entry) entry.wait = text && `${text}   (${titleOf(run)})`;
   }
 
   end(run: PlannedRun): void {

@@ -6,9 +6,9 @@ import { OrderedScheduler } from '../../../features/run/pool/ordered-scheduler.t
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { type ExecutedRun, executeRun, type RunSession, withCommands } from './execute-run.ts';
 import { withRetries } from './retry-stalled.ts';
+import { RunNotices } from './run-notices.ts';
 import { countRealRuns, jobsFor, spareJobsFor } from './settings.ts';
 import { SpareThreads } from './spare-threads.ts';
-import { WatchNotices } from './watch-notices.ts';
 
 /** How often to ask whether the machine has room for another real run. */
 const ADMISSION_POLL_MS = 250;
@@ -34,7 +34,7 @@ export async function executeRuns(
   await reporter.emit('onRunStart', info);
 
   using sideBySide = await openSideBySide(runs, session);
-  const watchNotices = new WatchNotices(progress, reporter.mask);
+  const notices = new RunNotices(progress, reporter.mask);
   const failures = new EarlyFailures();
   const scheduler = new OrderedScheduler<ExecutedRun>({
     count: interruption.signal ? 0 : runs.length,
@@ -44,7 +44,7 @@ export async function executeRuns(
       const planned = runs[index]!;
       const onFailure = (report: ScenarioReport) => failures.add(index, report);
       const execute = () =>
-        executeRun(planned, { ...session, spareThreads, watchNotices }, hooks, onFailure);
+        executeRun(planned, { ...session, spareThreads, notices }, hooks, onFailure);
       const discard = (attempt: ExecutedRun, why: string) =>
         completeKeptRun(attempt, planned, info, session, why);
       const attempts = { execute, discard };
@@ -69,7 +69,7 @@ export async function executeRuns(
     const ref = scenarioRef(planned);
     await reporter.emit('onScenarioStart', ref);
     task.follow((step) => reporter.notify('onStep', step, ref));
-    watchNotices.follow(planned);
+    notices.follow(planned);
 
     // If a replay delays the report of a failed run, tell the reporters about it now. The result is undefined if
     // the final report comes first.

@@ -12,7 +12,7 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { abortedResult, threadDiedError } from '../../../core/runner/aborted-run.ts';
 import type { InteractiveClient } from '../../../core/runner/modes/interactive-client.ts';
-import type { RunOptions, WatchWait } from '../../../core/runner/options.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
 import { type Replay, replayOptions } from '../../../core/runner/replay/replay.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
@@ -58,7 +58,7 @@ export interface RunRequest {
   readonly onStep?: (step: StepResult) => void;
   readonly onProgress?: (timeMs: number, title: string) => void;
   readonly onFailedCheck?: RunOptions['onFailedCheck'];
-  readonly onWatch?: (wait: WatchWait) => void;
+  readonly onNotice?: RunOptions['onNotice'];
   readonly client?: InteractiveClient | undefined;
 }
 
@@ -260,7 +260,7 @@ function forward(message: RunMessage, request: RunRequest, port: MessagePort): v
   if (message.kind === 'step') request.onStep?.(message.step);
   else if (message.kind === 'progress') request.onProgress?.(message.timeMs, message.title);
   else if (message.kind === 'failed-check') request.onFailedCheck?.(message.result);
-  else if (message.kind === 'watch') request.onWatch?.(message.wait);
+  else if (message.kind === 'notice') request.onNotice?.(message.notice);
   else if (message.kind === 'event') request.client?.notify(message.event);
   else void request.client!.ask(message.place).then((reply) => port.postMessage(reply));
 }

@@ -14,8 +14,9 @@ import type {
   InteractiveRequest,
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
-import type { RunOptions, WatchWait } from '../../../core/runner/options.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
 import type { LongerWaitEvidence } from '../../../core/runner/phases/longer-wait.ts';
+import type { RunNotice } from '../../../core/runner/run-notice.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { saveBytecode } from '../../../core/workers/compiled.ts';
@@ -31,7 +32,7 @@ export type PlainRunOptions = Omit<
   | 'onStep'
   | 'onProgress'
   | 'onFailedCheck'
-  | 'onWatch'
+  | 'onNotice'
   | 'client'
   | 'mode'
 > & {
@@ -65,7 +66,7 @@ export type RunMessage =
   | { readonly kind: 'step'; readonly step: StepResult }
   | { readonly kind: 'progress'; readonly timeMs: number; readonly title: string }
   | { readonly kind: 'failed-check'; readonly result: ScenarioResult }
-  | { readonly kind: 'watch'; readonly wait: WatchWait }
+  | { readonly kind: 'notice'; readonly notice: RunNotice }
   | { readonly kind: 'ask'; readonly place: PauseState }
   | { readonly kind: 'event'; readonly event: InteractiveEvent };
 
@@ -114,7 +115,7 @@ export default async function runWorker(
       ...(task.reportsFailedCheck && {
         onFailedCheck: (result) => post({ kind: 'failed-check', result }),
       }),
-      onWatch: (wait) => post({ kind: 'watch', wait }),
+      onNotice: (notice) => post({ kind: 'notice', notice }),
     });
     const lines = traceLines(scenario, await withoutSecrets(trace, task));
     if (traceFile === undefined) return { ...output, lines };

@@ -58,7 +58,7 @@ export function observeUnusableClients({ timeline, scenario, view, observe }: Ti
 export function restartObserver(
   timelineRun: TimelineRun,
   members: MemberStates,
-  onWatch: RunOptions['onWatch'],
+  onNotice: RunOptions['onNotice'],
 ): RunObserver {
   return {
     beforeRunEnd() {
@@ -67,7 +67,7 @@ export function restartObserver(
       const hasRestartedMember =
         lastStartUs > setupEndUs && watchRestartedMembers(timelineRun, lastStartUs);
       if (runWatch?.needsOvertime)
-        onWatch?.({ check: runWatch.unfinishedCheck?.title, hasRestartedMember });
+        onNotice?.({ kind: 'watches', check: runWatch.unfinishedCheck?.title, hasRestartedMember });
     },
   };
 }

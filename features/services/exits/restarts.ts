@@ -1,6 +1,7 @@
 /** Counts what restart policies do, and waits at the end of a run until each member has stopped crashing. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
 import { programNamed } from '../../../core/scenario/real-members.ts';
 import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
@@ -36,6 +37,7 @@ export class RestartWatch implements RunObserver {
   constructor(
     private readonly timelineRun: TimelineRun,
     private readonly faults: RealFaults,
+    private readonly onNotice: RunOptions['onNotice'],
   ) {
     const { timeline, view, supervisor } = timelineRun;
     timeline.on('node/quit', ({ lane, data, time }) => {
@@ -75,6 +77,10 @@ export class RestartWatch implements RunObserver {
 
     const isUnsettled = ({ upSinceUs = Infinity }: Restarts) => timeline.now < upSinceUs + stableUs;
     const isWorthWaiting = () => !this.timelineRun.failure && timeline.now <= deadlineUs;
+    if (this.members.values().some(isUnsettled) && isWorthWaiting()) {
+      const check = this.timelineRun.runWatch?.unfinishedCheck?.title;
+      this.onNotice?.({ kind: 'watches', check, hasRestartedMember: true });
+    }
     while (this.members.values().some(isUnsettled) && isWorthWaiting())
       await timeline.sleepUntil(timeline.now + POLL_US);
 
