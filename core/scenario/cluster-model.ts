@@ -2,6 +2,7 @@
 
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { Attachments } from '../plugin/declarations/attachments.ts';
+import type { PortMapping } from '../plugin/declarations/containers.ts';
 import type { ClusterPlan } from '../plugin/declarations/define.ts';
 import type { ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
@@ -114,6 +115,8 @@ export interface ComposePlan {
   /** The variables that it has taken from those files, or from Quorate's environment. Their values are private. */
   readonly variables: readonly ComposeVariable[];
   readonly attachments: Attachments;
+  /** By host. */
+  readonly portMappings: Readonly<Record<string, readonly PortMapping[]>>;
   /** The keys that a run may be unable to honour, and that the user has not settled. */
   readonly doubtfulKeys: readonly DoubtfulKey[];
 }

@@ -1,6 +1,10 @@
 /** A service of a Compose project. The files in keys/ read its larger parts. project.ts says why all are getters. */
 
-import type { Port, ProcessSettings } from '../../core/plugin/declarations/containers.ts';
+import type {
+  Port,
+  PortMapping,
+  ProcessSettings,
+} from '../../core/plugin/declarations/containers.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import type { ComposeField } from './fields/field.ts';
 import type { ComposeModel } from './fields/model.ts';
@@ -18,7 +22,7 @@ import { Healthcheck } from './keys/healthcheck.ts';
 import { keysOf, reportInvalidValues, type ServiceKey, type WrittenKey } from './keys/known.ts';
 import { Grant, readTmpfs, readVolumesFrom, Volume } from './keys/mounts.ts';
 import { ServiceNetworks } from './keys/networks.ts';
-import { readPorts } from './keys/ports.ts';
+import { readPortMappings, readPorts } from './keys/ports.ts';
 import { readConfinements, readExtraCapabilities, readProcessSettings } from './keys/process.ts';
 import { type RestartPolicy, readRestartPolicy, readStopGraceMs } from './keys/restart.ts';
 import type { Variable } from './variables.ts';
@@ -197,6 +201,10 @@ export class ComposeService {
 
   get ports(): Port[] {
     return readPorts(this.#field, this.#model.input);
+  }
+
+  get portMappings(): PortMapping[] {
+    return readPortMappings(this.#field, this.#model.input);
   }
 
   get process(): ProcessSettings {

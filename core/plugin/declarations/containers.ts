@@ -150,3 +150,14 @@ export function containerLayers(image: ImagePlan, host: string): ContainerSettin
 export function allContainerLayers(image: ImagePlan): ContainerSettings[] {
   return [...Object.values(image.compose?.services ?? {}), image, ...Object.values(image.hosts)];
 }
+
+/** An entry of a Compose service's `ports`. */
+export interface PortMapping {
+  readonly protocol: string;
+  /** Inside the container. */
+  readonly ports: PortRange;
+  /** As long as `ports`, or else the choices for a single port. Undefined if any free port will do. */
+  readonly localPorts: PortRange | undefined;
+}
+
+export type PortRange = readonly [first: number, last: number];

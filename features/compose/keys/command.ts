@@ -15,16 +15,16 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
 /** Returns a list as it is. As Compose does, splits a string at unquoted blanks, up to its first shell operator. */
 export function argvOf({ last }: ComposeField): string[] {
   const { text } = last;
-  return text === undefined ? last.texts : split(text).words;
+  return text === undefined ? last.texts : splitCommand(text).words;
 }
 
 export function isCommandCut(service: ComposeField): boolean {
   return ['entrypoint', 'command'].some(
-    (key) => split(service.get(key).last.text ?? '').afterOperator.trim() !== '',
+    (key) => splitCommand(service.get(key).last.text ?? '').afterOperator.trim() !== '',
   );
 }
 
-function split(command: string): { words: string[]; afterOperator: string } {
+export function splitCommand(command: string): { words: string[]; afterOperator: string } {
   const words: string[] = [];
   let word: string | undefined;
   let isInDoubleQuotes = false;

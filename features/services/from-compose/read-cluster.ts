@@ -196,6 +196,9 @@ function planOf(
     variableFiles: [...project.envFiles].filter(isFile),
     variables: [...project.usedVariables, ...ofEnvFiles],
     attachments: Object.fromEntries(hosts.map(({ name, attachment }) => [name, attachment])),
+    portMappings: Object.fromEntries(
+      hosts.map(({ name, service }) => [name, service.definition.portMappings]),
+    ),
     doubtfulKeys,
   };
 }
