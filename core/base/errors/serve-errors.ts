@@ -15,6 +15,38 @@ export const SERVE_ERRORS = {
     message: 'cannot open port {port} for {what}: {why}',
     hint: 'Use a port above 1023, or no port to let Quorate choose a free one.',
   },
+  'serve/cannot-publish': {
+    message: 'cannot publish `{name}` on port {port}: {why}',
+    hint: 'Move it to another port, as with `--forward {name}=15000`, or to any free one with `--forward {name}=0`.',
+  },
+  'serve/too-many-ports': {
+    message: 'the cluster publishes {count} ports, but at most {limit} are supported',
+    hint: 'Shorten the ranges under `ports`, for example with `!override` in a second Compose file.',
+  },
+  'serve/outside-taken': {
+    message: 'the host `{host}` has a role, but `serve` needs that name for your own machine',
+    hint: 'Rename the host or its service.',
+  },
+  'serve/no-udp': {
+    message: 'cannot forward `{name}`: only a real member in an isolated network can receive UDP',
+    hint: 'Leave out `/udp`, or name the host of such a member.',
+  },
+  'serve/only-simulated': {
+    message: 'this cluster has no real members',
+    hint: 'A simulated daemon writes its log to a file on its host. Read that with a `run` step.',
+  },
+  'serve/no-member': {
+    message: 'no real member is running on `{host}`',
+    hint: '`:roles` shows what runs where, and `:heal daemons` starts the members that are down.',
+  },
+  'serve/cannot-execute': {
+    message: 'cannot run a program on `{host}`: {why}',
+    hint: 'The shell and the cluster must run as the same user, and see the same temporary directory.',
+  },
+  'serve/cannot-run': {
+    message: 'cannot run `{program}`: {why}',
+    hint: 'The words after `--` are a program and its arguments. For a shell command, write `-- sh -c "…"`.',
+  },
   'serve/bad-port': {
     message: '`{text}` is not a valid port',
     hint: 'Use `m1=2181`, or `2181` for the first host and the next ports for the others. For `--forward` and `--neighbour`, use `m1:3888=23888`.',

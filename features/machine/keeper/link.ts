@@ -82,13 +82,17 @@ export class KeeperLink {
     return new QuorateError('services/keeper-ended', { why, remedy });
   }
 
-  call(request: NetworkRequest): Promise<CallResult> {
+  call(request: NetworkRequest, socket?: SendHandle): Promise<CallResult> {
     const call = this.nextCallNumber++;
     return new Promise((resolve) => {
       this.openCalls.set(call, resolve);
-      this.keeper.send({ kind: 'network', call, request } satisfies NetworkCall, (error) => {
-        if (error) this.settle(call, undefined);
-      });
+      this.keeper.send(
+        { kind: 'network', call, request } satisfies NetworkCall,
+        socket,
+        (error) => {
+          if (error) this.settle(call, undefined);
+        },
+      );
     });
   }
 

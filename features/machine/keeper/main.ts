@@ -24,14 +24,14 @@
 
 import { once } from 'node:events';
 import { existsSync, fchownSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Containers } from './containers.ts';
+import { Executions } from './executions.ts';
 import { HealthMonitor } from './health-monitor.ts';
 import { InputPipe } from './input-pipe.ts';
 import { answerNetworkCall } from './network-calls.ts';
-import type { NetworkCall } from './network-protocol.ts';
+import type { Execution, NetworkCall } from './network-protocol.ts';
 import { OutputForwarder } from './output-forwarder.ts';
 import { OutputPipes } from './output-pipes.ts';
 import { Poller } from './poller.ts';
@@ -46,16 +46,13 @@ import type {
   Launch,
   Poll,
 } from './protocol.ts';
-import { type Shell, spawnShell } from './spawn.ts';
+import { type Exit, type Shell, spawnShell, statusOf } from './spawn.ts';
 import { findUsedPaths } from './used-paths.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
 const DRAIN_MS = 1_000;
 const CHANNEL_CHECK_MS = 200;
 const CANNOT_START = 127;
-const SIGNAL_EXIT_BASE = 128;
-
-type Exit = [code: number | null, signal: NodeJS.Signals];
 
 interface KeptProcess {
   readonly launch: Launch;
@@ -72,10 +69,13 @@ const [runId = '', root = ''] = process.argv.slice(2);
 const processes = new Map<number, KeptProcess>();
 const pipes = new OutputPipes(join(root, 'pipes'));
 const containers = new Containers();
+const executions = new Executions(containers, pipes);
 /**
  * The kills in progress. A new process waits for them, since it may need the ports and files of the killed processes.
  */
 let kills: Promise<unknown> = Promise.resolve();
+/** The reports of processes that have exited by themselves. */
+const exitReports = new Set<Promise<void>>();
 let isClosing = false;
 let markerCount = 0;
 
@@ -95,7 +95,8 @@ async function handle(request: KeeperRequest | InspectRequest | CloseRequest): P
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
-  } else if (request.kind === 'receipt') processes.get(request.id)?.output.onReceipt();
+  } else if (request.kind === 'report-exits') await Promise.all(exitReports);
+  else if (request.kind === 'receipt') processes.get(request.id)?.output.onReceipt();
   else if (request.kind === 'recheck') processes.get(request.id)?.monitor?.recheck(request.number);
   else if (request.kind === 'input') write(processes.get(request.id)?.input, request.input);
   else signal(processes.get(request.id), `SIG${request.signal}`);
@@ -163,7 +164,7 @@ async function start(id: number, launch: Launch): Promise<void> {
       tree: new ProcessTree(marker, shell.child.pid),
       isStopping: false,
     });
-    void reportExit(id, shell, exit);
+    watchExit(id, shell, exit);
     void monitor?.run((change) => tell({ kind: 'health', id, ...change }));
     void poller?.run((answer) => tell({ kind: 'polled', id, answer }));
   } catch (error) {
@@ -191,6 +192,11 @@ async function probeOf(
   return new Probe(wrapped, nextMarker(), pipes);
 }
 
+async function execute(memberId: number, execution: Execution): Promise<number | undefined> {
+  const member = processes.get(memberId);
+  return member && executions.run(member.launch, execution, nextMarker());
+}
+
 function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   for (const [name, content] of Object.entries(files)) {
@@ -201,27 +207,26 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   }
 }
 
-async function reportExit(
-  id: number,
-  { stdout, stderr }: Shell,
-  exit: Promise<Exit>,
-): Promise<void> {
+function watchExit(id: number, { stdout, stderr }: Shell, exit: Promise<Exit>): void {
   const closed = Promise.allSettled([once(stdout, 'close'), once(stderr, 'close')]);
-  const [code, signalName] = await exit;
+  void exit.then(async (ended) => {
+    const { isStopping } = processes.get(id)!;
+    const report = reportExit(id, ended, closed);
+    if (!isStopping) exitReports.add(report);
+    await report;
+    exitReports.delete(report);
+  });
+}
+
+/** @param closed resolves when its output has ended */
+async function reportExit(id: number, exit: Exit, closed: Promise<unknown>): Promise<void> {
   const { tree, input, output, poller, monitor, isStopping } = processes.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());
   await Promise.all([poller?.stop(), monitor?.stop()]);
   output.drain();
   processes.delete(id);
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
-  const status =
-    code === null
-      ? {
-          code: SIGNAL_EXIT_BASE + constants.signals[signalName],
-          signal: signalName.slice('SIG'.length),
-        }
-      : { code };
-  tell({ kind: 'exited', id, ...status, ...(input && { readBytes: await input.close() }) });
+  tell({ kind: 'exited', id, ...statusOf(exit), ...(input && { readBytes: await input.close() }) });
 }
 
 async function close(keepsDirectory = false): Promise<void> {
@@ -235,6 +240,7 @@ async function close(keepsDirectory = false): Promise<void> {
         monitor?.stop(),
       ]),
     );
+    await executions.killAll();
     if (!keepsDirectory) rmSync(root, { recursive: true, force: true });
   } finally {
     process.exit();
@@ -250,8 +256,8 @@ for (const event of ['disconnect', 'SIGTERM', 'SIGINT', 'SIGHUP', 'uncaughtExcep
 // Other users may traverse the root, so that a command can hand its own directory to another user.
 mkdirSync(root, { mode: 0o711 });
 let requests = Promise.resolve();
-process.on('message', (request: KeeperRequest | InspectRequest | NetworkCall) => {
-  if (request.kind === 'network') void answerNetworkCall(request, processes);
+process.on('message', (request: KeeperRequest | InspectRequest | NetworkCall, socket) => {
+  if (request.kind === 'network') void answerNetworkCall(request, socket, { processes, execute });
   else requests = requests.then(() => handle(request));
 });
 // Node emits no `disconnect` if the channel closed before this script ran, or closes while a socket is being handed over.

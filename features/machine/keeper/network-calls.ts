@@ -1,17 +1,27 @@
-/** Answers the run's requests for sockets in the keeper's network. The sockets are handed over, so no data is relayed. */
+/** Answers the run's requests for sockets in the keeper's network. Only published ports are relayed: other sockets are handed over. */
 
+import type { SendHandle } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { DelayLine } from './delay-line.ts';
 import { serveNames } from './name-server.ts';
-import type { NetworkAnswer, NetworkCall } from './network-protocol.ts';
+import type { Execution, NetworkAnswer, NetworkCall } from './network-protocol.ts';
+import { Relay } from './relay.ts';
 import { findOwner, type ProcessesById } from './socket-owner.ts';
 
 const delayLine = new DelayLine();
+const relay = new Relay();
+
+interface KeeperState {
+  readonly processes: ProcessesById;
+  /** Returns the program's exit status, or undefined if the member has ended. */
+  execute(memberId: number, execution: Execution): Promise<number | undefined>;
+}
 
 export async function answerNetworkCall(
   { call, request }: NetworkCall,
-  processes: ProcessesById,
+  socket: SendHandle,
+  { processes, execute }: KeeperState,
 ): Promise<void> {
   const answer = (fields: Partial<NetworkAnswer>, handle?: Server | Socket) =>
     new Promise<void>((resolve) => {
@@ -39,6 +49,14 @@ export async function answerNetworkCall(
       case 'delay':
         await delayLine.setDelays(request.delays);
         return await answer({});
+      case 'relay':
+        await relay.open(request.id, request.target, socket);
+        return await answer({});
+      case 'end-relay':
+        relay.close(request.id);
+        return await answer({});
+      case 'execute':
+        return await answer({ status: await execute(request.memberId, request.execution) });
     }
   } catch (error) {
     await answer({ error: (error as Error).message });

@@ -18,6 +18,28 @@ export const NAME_SERVER_ADDRESS = '127.0.0.11';
 /** The names are in lower case. */
 export type AddressesByName = Readonly<Record<string, readonly string[]>>;
 
+export interface RelayTarget {
+  readonly protocol: 'tcp' | 'udp';
+  readonly address: string;
+  readonly port: number;
+}
+
+/** A program that the user runs beside a member. */
+export interface Execution {
+  readonly args: readonly string[];
+  /** A Unix socket that listens. It gets the program's output, and provides what is typed. */
+  readonly socketPath: string;
+  /** Without it, the program reads from /dev/null. */
+  readonly terminal?: TerminalSettings | undefined;
+}
+
+export interface TerminalSettings {
+  /** The value of TERM. */
+  readonly type: string;
+  readonly rows: number;
+  readonly columns: number;
+}
+
 export type NetworkRequest =
   | { readonly verb: 'ping' }
   | { readonly verb: 'serve-names'; readonly recordsFile: string }
@@ -27,7 +49,12 @@ export type NetworkRequest =
   | { readonly verb: 'connect'; readonly addresses: readonly string[]; readonly port: number }
   /** Answered with the id of the process that has this TCP connection. */
   | { readonly verb: 'find-owner'; readonly localPort: number; readonly remotePort: number }
-  | { readonly verb: 'delay'; readonly delays: readonly PacketDelay[] };
+  | { readonly verb: 'delay'; readonly delays: readonly PacketDelay[] }
+  /** Comes with a socket that listens in the machine's network. */
+  | { readonly verb: 'relay'; readonly id: number; readonly target: RelayTarget }
+  | { readonly verb: 'end-relay'; readonly id: number }
+  /** Answered with the exit status, unless the member has ended. */
+  | { readonly verb: 'execute'; readonly memberId: number; readonly execution: Execution };
 
 /** Calls are numbered and answered in any order, since connecting to a paused process can take long. */
 export interface NetworkCall {
@@ -40,5 +67,6 @@ export interface NetworkAnswer {
   readonly kind: 'network';
   readonly call: number;
   readonly owner?: number | undefined;
+  readonly status?: number | undefined;
   readonly error?: string;
 }

@@ -2,11 +2,16 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { constants } from 'node:os';
 import type { Readable } from 'node:stream';
 import { limitCommand, MARKER } from './marker.ts';
 import { closeWriters, type OutputPipes } from './output-pipes.ts';
 import type { Launch } from './protocol.ts';
 import { shellFor } from './shell.ts';
+
+const SIGNAL_EXIT_BASE = 128;
+
+export type Exit = [code: number | null, signal: NodeJS.Signals];
 
 export interface Shell {
   readonly child: ChildProcess;
@@ -16,8 +21,8 @@ export interface Shell {
 
 interface Streams {
   readonly pipes: OutputPipes;
-  /** A file descriptor. */
-  readonly stdin?: number | undefined;
+  /** A file descriptor, or a pipe from the keeper. */
+  readonly stdin?: number | 'pipe' | undefined;
 }
 
 /** The shell leads a new session and process group. Rejects if it cannot start. */
@@ -50,6 +55,12 @@ export async function spawnShell(
   } finally {
     if (pair) closeWriters(pair);
   }
+}
+
+/** `code` is 128 + n after signal n, as in a shell. `signal` has no `SIG`. */
+export function statusOf([code, signal]: Exit): { code: number; signal?: string } {
+  if (code !== null) return { code };
+  return { code: SIGNAL_EXIT_BASE + constants.signals[signal], signal: signal.slice('SIG'.length) };
 }
 
 function scriptOf({ command, args }: Launch): string {

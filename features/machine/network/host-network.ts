@@ -14,7 +14,13 @@ import {
   type TcpEndpoint,
 } from './firewall.ts';
 import type { NetworkLayout } from './layout.ts';
-import { addressScript, bridgePortOf, connectScript, disconnectScript } from './scripts.ts';
+import {
+  addressScript,
+  bridgePortOf,
+  connectScript,
+  disconnectScript,
+  plugScript,
+} from './scripts.ts';
 
 const IP = ['ip', '-batch', '-'];
 const NFT = ['nft', '-f', '-'];
@@ -29,6 +35,7 @@ export class HostNetwork {
   private readonly applied = new Map<readonly string[], string>();
   /** Whether a delay has been in force since the host was connected. */
   private hasDelayed = false;
+  private isPlugged = true;
 
   constructor(
     private readonly isolation: IsolatedNetwork,
@@ -37,6 +44,10 @@ export class HostNetwork {
     public cluster: NetworkLayout,
   ) {
     this.rules = separatingRules(plan.name, cluster);
+  }
+
+  get isConnected(): boolean {
+    return this.pid !== undefined && this.isPlugged;
   }
 
   get inboundRules(): InboundRule[] {
@@ -72,6 +83,12 @@ export class HostNetwork {
   async disconnect(): Promise<void> {
     this.pid = undefined;
     await this.isolation.configure(IP, disconnectScript(this.plan));
+  }
+
+  /** Unlike `disconnect`, this lets the host's sockets go on. */
+  async setPlugged(isPlugged: boolean): Promise<void> {
+    this.isPlugged = isPlugged;
+    await this.isolation.configure(IP, plugScript(this.plan, isPlugged));
   }
 
   /** The firewall comes first, so that no packet slips through a new link or route. */

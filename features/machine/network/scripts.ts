@@ -25,6 +25,11 @@ export function disconnectScript(host: HostPlan): string {
   return `link del ${bridgePortOf(host)}\n`;
 }
 
+/** Detaches a host from the bridge, or attaches it again. It keeps its routes, so its packets vanish without an error. */
+export function plugScript(host: HostPlan, isPlugged: boolean): string {
+  return `link set ${bridgePortOf(host)} ${isPlugged ? `master ${BRIDGE}` : 'nomaster'}\n`;
+}
+
 /** Returns `ip` commands to run on the host. Static ARP entries make a powered-off peer time out, as behind a router. */
 export function addressScript(host: HostPlan, { hosts, network }: NetworkLayout): string {
   const peers = hosts.filter(({ address }) => address !== host.address);

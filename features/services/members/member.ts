@@ -1,10 +1,9 @@
 /** What a real process keeps across restarts: its connect string, free ports and scratch directory. */
 
-import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
-import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { unique } from '../../../core/base/util/lists.ts';
 import { mapValues } from '../../../core/base/util/records.ts';
+import { type ClusterPlan, hostPlan } from '../../../core/plugin/cluster-plan.ts';
 import {
   type PollPlan,
   type ProgramPlan,
@@ -13,10 +12,10 @@ import {
 import { expandPlaceholders, findPlaceholders } from '../../../core/plugin/values/placeholders.ts';
 import { loginEnvironment } from '../../../core/simulator/host/host.ts';
 import type { InputChunk } from '../../../core/simulator/host/outside/input-relay.ts';
-import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
+import { type StartRequest, standInName } from '../../../core/simulator/host/outside/stand-ins.ts';
 import { withoutRemovedVariables } from '../../../core/simulator/host/process/start-changes.ts';
 import type { Health, Input, Launch, Poll } from '../../machine/keeper/protocol.ts';
-import { listenOnLoopback } from '../../machine/network/loopback.ts';
+import { isPortInUse, listenOnLoopback, randomPorts } from '../../machine/network/loopback.ts';
 import { textsWithPlaceholders } from './placeholders.ts';
 
 export interface Member {
@@ -28,6 +27,11 @@ export interface Member {
   /** Keyed by the name in `${{ port.NAME }}`. A bare `${{ port }}` has the empty string as its key. */
   ports: ReadonlyMap<string, number>;
   servedPorts?: Health['servedPorts'];
+}
+
+/** Whether the process runs as a role of its host. Any other is a client. */
+export function runsAsRole({ name, host, program }: StartRequest, cluster: ClusterPlan): boolean {
+  return hostPlan(cluster, host).roles.includes(program) && name === standInName(host, program);
 }
 
 /** Returns a function that fills in the placeholders of a text. */
@@ -134,12 +138,10 @@ export async function choosePorts(
   return ports;
 }
 
-/** Ports from 32768 on are avoided, since the system may give them to any socket while their owner is down. */
-const PORT_RANGE = { min: 20_000, max: 32_768 };
-
 async function freePort(taken: Set<number>): Promise<number> {
+  const candidates = randomPorts();
   for (;;) {
-    const port = randomInt(PORT_RANGE.min, PORT_RANGE.max);
+    const port = candidates.next().value;
     if (taken.has(port) || !(await isFree(port))) continue;
     taken.add(port);
     return port;
@@ -152,7 +154,7 @@ async function isFree(port: number): Promise<boolean> {
   try {
     await listenOnLoopback(server, port, 'a real process');
   } catch (error) {
-    if (error instanceof QuorateError && error.code === 'serve/port-in-use') return false;
+    if (isPortInUse(error)) return false;
     throw error;
   }
   await new Promise((resolve) => server.close(resolve));
