@@ -38,7 +38,7 @@ import { readCluster } from './validate/cluster.ts';
 import { droppedDaemons, droppedDefaults } from './validate/dropped-daemons.ts';
 import { HostLayers } from './validate/host-layers.ts';
 import { InvalidConfValue } from './validate/invalid-conf-value.ts';
-import { mergeClusters } from './validate/merge.ts';
+import { mergeClusters, withHost } from './validate/merge.ts';
 import type { ConfOrigins } from './validate/origins.ts';
 import { hasCommands, readPrograms } from './validate/programs.ts';
 import type { ScopeContext, StepSources } from './validate/scope-context.ts';
@@ -99,6 +99,8 @@ export interface LoadContext {
   readonly software: Versions;
   readonly uptime?: UptimeSetting | undefined;
   readonly maxTime?: number | undefined;
+  /** A host without roles that each cluster gets, unless it has one of that name. */
+  readonly addedHost?: string | undefined;
   /** Parameter name -> its value on the command line. */
   readonly params: ReadonlyMap<string, string>;
   /** Absent in a browser, whose page has the files that the import wrote. */
@@ -159,7 +161,7 @@ export class ClusterLoader {
     if (!merged) return undefined;
 
     const { builtIn, imported, composed } = merged;
-    const extended = layers.applyTo(merged.map);
+    const extended = withHost(layers.applyTo(merged.map), this.context.addedHost);
     const plugins = await this.#loadPlugins(extended, composed);
     if (!plugins) return undefined;
 

@@ -49,6 +49,7 @@ export interface LoadFilesOptions extends Partial<LoadSettings> {
   readonly params?: Readonly<Record<string, string>>;
   /** A cache of clusters that earlier calls have validated, and whose files have not changed since. */
   readonly known?: ClusterCache;
+  readonly addedHost?: LoadContext['addedHost'];
   readonly checkSteps?: boolean;
   readonly importSource?: SourceImporter;
   readonly readCompose?: ComposeReader;
@@ -144,6 +145,7 @@ function createLoadContext(sources: Sources, options: LoadFilesOptions): LoadCon
     software = {},
     uptime,
     maxTime,
+    addedHost,
     importSource,
     readCompose,
   } = options;
@@ -157,6 +159,7 @@ function createLoadContext(sources: Sources, options: LoadFilesOptions): LoadCon
     software,
     uptime,
     maxTime,
+    addedHost,
     params,
     importSource,
     readCompose,

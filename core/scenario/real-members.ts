@@ -7,6 +7,7 @@
  */
 
 import { QuorateError } from '../base/errors/quorate-error.ts';
+import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { ImagePlan } from '../plugin/declarations/containers.ts';
 import { DEFAULT_STOP_GRACE_MS, serviceOn } from '../plugin/declarations/containers.ts';
 import type { CommandPlan, ProgramPlan } from '../plugin/declarations/programs.ts';
@@ -15,10 +16,33 @@ import type { Selector } from '../plugin/matchers/selector.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { FaultEffect, GroupResolver, HostEffect, LinkEffect } from './fault-effects.ts';
 
+/** The host on which the connections to published ports originate. `serve` adds it. */
+export const OUTSIDE_HOST = 'outside';
+
 export type CommandProgram = ProgramPlan & { readonly command: CommandPlan };
 
 export function commandPrograms({ programs = [] }: ClusterModel): CommandProgram[] {
   return programs.filter((program): program is CommandProgram => program.command !== undefined);
+}
+
+/** The roles of the host that are real processes. */
+export function realRolesOn(cluster: ClusterModel, host: string): string[] {
+  const { roles = [] } = cluster.hosts.find(({ name }) => name === host) ?? {};
+  return commandPrograms(cluster).flatMap(({ name }) => (roles.includes(name) ? name : []));
+}
+
+/** The ports of the host's simulated daemons. */
+export function simulatedPortsOn(
+  host: HostPlan,
+  cluster: ClusterModel,
+  registry: Registry,
+): number[] {
+  const realRoles = realRolesOn(cluster, host.name);
+  return host.roles
+    .filter((role) => !realRoles.includes(role))
+    .map((role) => registry.roles.get(role)!.definition)
+    .flatMap((role) => [...(role.ports?.(host) ?? [role.port?.(host)]), role.webPort?.(host)])
+    .filter((port) => port !== undefined);
 }
 
 export type ImageProgram = CommandProgram & { readonly command: { readonly image: ImagePlan } };
@@ -129,7 +153,8 @@ export class RealMembers {
   private judgeLinks(links: readonly LinkEffect[]): MissedEffect | undefined {
     if (this.cluster.network.isolated) return undefined;
 
-    const serverPorts = this.serverPorts();
+    const { cluster, registry } = this;
+    const serverPorts = cluster.hosts.flatMap((host) => simulatedPortsOn(host, cluster, registry));
     const simulatedPorts = [
       ...serverPorts,
       ...commandPrograms(this.cluster).map(({ http }) => http),
@@ -145,16 +170,6 @@ export class RealMembers {
     if (host === undefined) return undefined;
     if (links.some(hasSimulatedTraffic)) return { kind: 'link', host };
     return { kind: 'link', host, error: 'cluster/member-traffic' };
-  }
-
-  /** The ports of the simulated daemons. */
-  private serverPorts(): (number | undefined)[] {
-    return this.cluster.hosts.flatMap((host) =>
-      host.roles
-        .filter((role) => !this.roles.includes(role))
-        .map((role) => this.registry.roles.get(role)!.definition)
-        .flatMap((role) => [...(role.ports?.(host) ?? [role.port?.(host)]), role.webPort?.(host)]),
-    );
   }
 
   private hasMember(host: string): boolean {

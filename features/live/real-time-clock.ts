@@ -73,9 +73,9 @@ export class RealTimeClock implements Pacer {
     private readonly listeners: ClockListeners = {},
   ) {}
 
-  /** Starts pacing virtual time by the wall clock, from virtual time `at` (microseconds). */
+  /** Starts pacing virtual time by the wall clock, from virtual time `at` (microseconds). Only the first call counts. */
   begin(at: number): void {
-    this.origin = now() - at / 1_000;
+    this.origin ??= now() - at / 1_000;
   }
 
   /** Undefined until `begin` is called. Read it outside the simulation, which replaces `Date`. */

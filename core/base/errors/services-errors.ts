@@ -5,11 +5,11 @@ import type { ErrorEntry } from './entry.ts';
 export const SERVICES_ERRORS = {
   'services/not-allowed': {
     message: '`{name}` would run this command on your machine, which needs your permission',
-    hint: 'If you trust these files, add `--allow-commands`, set `QUORATE_ALLOW_COMMANDS=1`, or pass `allowCommands: true` to `play`. A CI workflow must also install the service, and allow user namespaces for an isolated network: `quorate init <directory> --cluster etcd` writes one to copy.',
+    hint: 'If you trust these files, add `--allow-commands`, set `QUORATE_ALLOW_COMMANDS=1`, or pass `allowCommands: true` to `play` or `serve`. A CI workflow must also install the service, and allow user namespaces for an isolated network: `quorate init <directory> --cluster etcd` writes one to copy.',
   },
   'services/unsupported': {
     message: '`{name}` is a real process, which {what} does not support',
-    hint: 'A run with real processes cannot be repeated exactly or suspended. Run a scenario with `quorate run --allow-commands`.',
+    hint: 'A run with real processes cannot be repeated exactly, and its hosts reach nothing outside. Use `run`, `serve` or `shell` with `--allow-commands`.',
   },
   'services/windows': {
     message: 'a program with a `command` cannot run on Windows',

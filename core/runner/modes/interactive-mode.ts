@@ -16,7 +16,13 @@ export function interactiveMode(base: RunMode, client: InteractiveClient): RunMo
       const readTrace = () => run.readTrace((wants) => coordinator.visibleRecords(wants));
       const inspector = new RunInspector(timelineRun, explainer, readTrace);
       client.attachTrace?.(readTrace);
-      const session = new InteractiveSession(timelineRun, client, inspector, executor);
+      const session = new InteractiveSession(
+        timelineRun,
+        client,
+        inspector,
+        executor,
+        base.runsCommands === true,
+      );
 
       const breakpoints: RunObserver = {
         beforeStep: (step, scope, nextPath, path) => session.before(step, scope, nextPath, path),

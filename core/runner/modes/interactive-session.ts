@@ -37,6 +37,7 @@ import { recentCalls } from './recent-calls.ts';
 import type { RunInspector } from './run-inspector.ts';
 
 const MAX_ERROR_CHARS = 50_000;
+const REQUEST_POLL_US = 20_000;
 
 export class InteractiveSession {
   private stepwise = false;
@@ -52,6 +53,8 @@ export class InteractiveSession {
     private readonly client: InteractiveClient,
     private readonly inspector: RunInspector,
     private readonly executor: Executor,
+    /** Real processes cannot be suspended, so their time passes while the client decides. */
+    private readonly hasRealProcesses: boolean,
   ) {
     context.timeline.on(EVENT_KIND.output, ({ lane, data }) => {
       const { terminal, ...part } = data;
@@ -126,7 +129,7 @@ export class InteractiveSession {
         values: this.namesIn(scope).values(),
       };
       const state = { ...snapshot, why, step: step && refOf(step, scope), failure };
-      const request = await timeline.lane.hold(this.client.ask(state));
+      const request = await this.requestFor(state);
 
       switch (request.kind) {
         case 'continue':
@@ -167,6 +170,21 @@ export class InteractiveSession {
           this.client.notify(this.inspect(request));
       }
     }
+  }
+
+  private requestFor(state: PauseState): Promise<InteractiveRequest> {
+    const asked = this.client.ask(state);
+    return this.hasRealProcesses ? this.pollFor(asked) : this.context.timeline.lane.hold(asked);
+  }
+
+  private async pollFor(asked: Promise<InteractiveRequest>): Promise<InteractiveRequest> {
+    const { timeline } = this.context;
+    let request: InteractiveRequest | undefined;
+    void asked.then((answer) => {
+      request = answer;
+    });
+    while (!request) await timeline.sleepUntil(timeline.now + REQUEST_POLL_US);
+    return request;
   }
 
   private async runTyped(step: Step, scope: StepScope): Promise<void> {

@@ -6,6 +6,6 @@ import { type RunMode, SIMULATED_MODE } from './run-mode.ts';
 import { servedMode } from './served-mode.ts';
 
 export function selectMode({ mode = SIMULATED_MODE, outside, client }: SimulationOptions): RunMode {
-  const base = outside ? servedMode(outside) : mode;
+  const base = outside ? servedMode(mode, outside) : mode;
   return client ? interactiveMode(base, client) : base;
 }

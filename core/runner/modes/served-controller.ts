@@ -19,6 +19,7 @@ import type { OutsideGateway } from '../../simulator/host/outside/outside.ts';
 import type { Pacer } from '../../simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../simulator/kernel/message.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { isAction } from '../../timeline/assertions/step-order.ts';
 import {
   areMonitorsStarting,
   findUndecidedCheck,
@@ -27,6 +28,7 @@ import {
   unseenChecks,
 } from '../../timeline/assertions/undecided.ts';
 import { isStepError, StepFailure } from '../../timeline/failure-draft.ts';
+import { callInTurn, type RunObserver } from '../../timeline/observer.ts';
 import type { StepOutcome } from '../../timeline/outcome.ts';
 import type { StepScope } from '../../timeline/step-scope.ts';
 import type { StepContext } from '../../timeline/steps/step-context.ts';
@@ -79,6 +81,8 @@ export interface ServedRunApi {
   /** The program name of every process started so far, keyed by `lane/pid`. */
   readonly programs: ReadonlyMap<string, string>;
   place(): PauseState;
+  /** Whether the timeline has yet to inject or heal a fault, or to run a command. */
+  hasActionsToCome(): boolean;
   tail(): { readonly before: number; readonly records: readonly TraceRecord[] };
 }
 
@@ -108,11 +112,16 @@ export class ServedRunController {
   /** True if a stop is waiting for requested steps. The last of them to finish ends the run. */
   private isStopping = false;
   private stopDeadlineUs = 0;
+  private isConcluding = false;
 
-  /** `onError`: ends the run after an exception in Quorate's own code. */
+  /**
+   * @param laterObservers have the last word before a stop ends the run
+   * @param onError ends the run after an exception in Quorate's own code
+   */
   constructor(
     private readonly context: StepContext & { readonly runWatch: RunWatch | undefined },
     private readonly live: LiveConnection | undefined,
+    private readonly laterObservers: readonly RunObserver[],
     private readonly onError: (error: unknown) => void,
   ) {
     context.timeline.onInput = (input) => this.input(input);
@@ -129,6 +138,11 @@ export class ServedRunController {
     this.isTimelineOver = true;
     if (context.timeline.endedAt === undefined) this.live?.onTimelineOver(context.timeline.now);
     return new Promise(() => {});
+  }
+
+  hasActionsToCome(): boolean {
+    const { context } = this;
+    return stepsToCome(allSteps(context.scenario.timeline), context).some(isAction);
   }
 
   /** Also waits for the windows of `whenever` that open in the meantime. */
@@ -162,6 +176,7 @@ export class ServedRunController {
 
   private end(): void {
     const { context, isTimelineOver } = this;
+    if (this.isConcluding) return;
     if (context.timeline.now < this.stopDeadlineUs && areMonitorsStarting(context)) {
       this.endAfter(MONITOR_POLL_US);
       return;
@@ -176,23 +191,35 @@ export class ServedRunController {
     } else if (missedStep) {
       const message = msg`[stopped-before-step] the run was stopped before this step: ${missedStep.title}`;
       context.fail({ kind: 'undecided', message, hint, at: missedStep.at });
-    } else if (!isTimelineOver && context.scenario.timeline.length > 0) {
+    } else if (isTimelineOver) {
+      return this.conclude();
+    } else if (context.scenario.timeline.length > 0) {
       this.endFinalWait().catch(this.onError);
       return;
     } else {
-      this.wasStoppedEarly = !isTimelineOver;
+      this.wasStoppedEarly = true;
     }
     context.timeline.end();
   }
 
+  private conclude(): void {
+    const { timeline } = this.context;
+    this.isConcluding = true;
+    const pending = callInTurn(this.laterObservers, (observer) => observer.beforeRunEnd?.());
+    if (!pending) return timeline.end();
+
+    timeline.lane.markWoken();
+    pending.then(() => timeline.end(), this.onError);
+  }
+
   /** Only waiting was left, so the timeline is judged as if it had ended now. */
   private async endFinalWait(): Promise<void> {
-    const { monitors, stepTracker, timeline } = this.context;
+    const { monitors, stepTracker } = this.context;
     const open = monitors.filter(
       ({ group }) => group === undefined || stepTracker.running.has(group),
     );
     await Promise.all(open.map((monitor) => monitor.judgeSoFar()));
-    timeline.end();
+    this.conclude();
   }
 
   private async runStep(requestNumber: number, step: Step): Promise<void> {

@@ -8,7 +8,7 @@ import { SocketLaneExecutor } from '../../workers/outside-executor.ts';
 import { networkOptionsFor } from '../machines.ts';
 import type { RunSpecification } from '../specification.ts';
 import { RunInspector } from './run-inspector.ts';
-import { type AttachedRun, type RunMode, SIMULATED_MODE } from './run-mode.ts';
+import type { AttachedRun, RunMode } from './run-mode.ts';
 import {
   clientPorts,
   type ExternalPeers,
@@ -20,20 +20,24 @@ import {
 /** A served run may last for hours, so it cannot keep every event. */
 const MAX_KEPT_EVENTS = 5_000;
 
-export function servedMode(peers: ExternalPeers): RunMode {
+/** Opens another mode to external programs. */
+export function servedMode(base: RunMode, peers: ExternalPeers): RunMode {
   const { inputs, neighbours, clientHosts, skipsInvariants, live } = peers;
   return {
-    ...SIMULATED_MODE,
+    ...base,
     isReplayable: false,
     checksInvariants: !skipsInvariants,
     maxKeptEvents: MAX_KEPT_EVENTS,
     endsWithTimeline: false,
-    pace: live?.pace,
+    pace: base.pace ?? live?.pace,
     inputs,
     neighbours,
     clientHosts,
     withOwnLanes: (hosts, spec) => withOutsideLanes(hosts, spec, live?.gateOf),
-    attach: (run) => [serve(run, live)],
+    attach(run) {
+      const observers = base.attach(run);
+      return [serve(run, live, observers), ...observers];
+    },
   };
 }
 
@@ -55,14 +59,16 @@ export function withOutsideLanes(
   return new SocketLaneExecutor(hosts, lanes);
 }
 
+/** @param laterObservers their `beforeRunEnd` waits until the run is stopped */
 function serve(
   { timelineRun, coordinator, histories, explainer, readTrace }: AttachedRun,
   live: LiveConnection | undefined,
+  laterObservers: readonly RunObserver[],
 ): RunObserver {
   const inspector = new RunInspector(timelineRun, explainer, () =>
     readTrace(() => coordinator.tail().records),
   );
-  const controller = new ServedRunController(timelineRun, live, (error) =>
+  const controller = new ServedRunController(timelineRun, live, laterObservers, (error) =>
     timelineRun.failures.recordException(error),
   );
   live?.onStart({
@@ -77,6 +83,7 @@ function serve(
       step: undefined,
       failure: undefined,
     }),
+    hasActionsToCome: () => controller.hasActionsToCome(),
     tail: () => coordinator.tail(),
   });
 

@@ -4,6 +4,7 @@
  */
 
 import type { ListNode, MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
+import { toSourceNode } from '../load/plain.ts';
 import { asList, entryOf } from './shape.ts';
 
 /** The sections whose keys are merged. The value of each key is replaced as a whole. */
@@ -25,6 +26,12 @@ export function mergeClusters(base: MapNode, override: MapNode): MapNode {
     if (CONCATENATED_LISTS.includes(key)) return concatLists(below, above);
     return SECTIONS.test(key) ? mergeInner(below, above, replace) : above;
   });
+}
+
+/** Adds a host without roles, unless the cluster has it. */
+export function withHost(cluster: MapNode, name: string | undefined): MapNode {
+  if (name === undefined || hostEntries(cluster).some(({ key }) => key === name)) return cluster;
+  return mergeClusters(cluster, toSourceNode({ hosts: [name] }, cluster.at) as MapNode);
 }
 
 /** Converts a list of names to a map with empty values. */
