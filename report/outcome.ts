@@ -19,7 +19,7 @@ import { formatReleaseRemarks } from './summary/release-remarks.ts';
 import { describeSurvivedCuts } from './summary/survived-cuts.ts';
 import { sanitizeLine } from './text/clean.ts';
 import { lineDiff } from './text/line-diff.ts';
-import type { Style } from './text/style.ts';
+import { formatNote, type Style } from './text/style.ts';
 import { formatTimestamp, formatVersions, humanDuration, pluralize } from './text/units.ts';
 
 /** `broken` means that a bug in the code or an exceeded limit left the scenario without a verdict. */
@@ -147,6 +147,11 @@ export function shownNotes(scenario: ScenarioReport): LocatedNote[] {
   const failureKey = failure?.kind === 'strict' && noteKey({ code: failure.by, at: failure.at });
   const others = readNotes(scenario).filter((note) => noteKey(note) !== failureKey);
   return [...others, ...decidingWaivedNotes(scenario)].filter(isLocated);
+}
+
+export function formatNoteLine({ text, at }: NoteLine, style: Style): string {
+  const place = at ? `   ${style.dim(`${at.file}:${at.line}`)}` : '';
+  return formatNote(text + place, style);
 }
 
 export function toNoteLine(note: LocatedNote): NoteLine & { at: Span } {

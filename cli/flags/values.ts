@@ -6,7 +6,7 @@ import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { GivenLimit } from '../../features/assess/comparison/policy.ts';
 import { readDuration, throwBadChoice, throwInvalidValue } from '../../features/config/values.ts';
 import { MAX_PORT } from '../../features/live/gateway/endpoints.ts';
-import type { PortMap } from '../../features/serve/forwarding.ts';
+import type { ForwardedPorts, PortMap } from '../../features/serve/forwarding.ts';
 import type { PortOptions } from '../../features/serve/ports.ts';
 import type { JunitFormat, Shard } from '../../report/reporter.ts';
 
@@ -163,6 +163,18 @@ export function readPortMap(
     throwBadChoice(text, 'port of a host', choices);
   }
   return { ...previous, [name]: { ...previous[name], [Number(port)]: Number(localPort) } };
+}
+
+/** Parses one `--forward`. It is like {@link readPortMap}, and the port may name its protocol. */
+export function readForward(
+  text: string,
+  previous: Readonly<Record<string, ForwardedPorts>> = {},
+): Readonly<Record<string, ForwardedPorts>> {
+  const protocol = /\/(tcp|udp)(?==|$)/;
+  const suffix = protocol.exec(text)?.[1] === 'udp' ? '/udp' : '';
+  const [name, ports] = Object.entries(readPortMap(text.replace(protocol, '')))[0]!;
+  const [port, localPort] = Object.entries(ports)[0]!;
+  return { ...previous, [name]: { ...previous[name], [port + suffix]: localPort } };
 }
 
 /** Parses `--break`: a step's line number, or `failure`. */

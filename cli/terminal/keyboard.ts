@@ -1,6 +1,6 @@
 /** Reads the terminal in raw mode. Lines typed during a run are queued for the next prompts. */
 
-import { PassThrough } from 'node:stream';
+import { PassThrough, type Writable } from 'node:stream';
 
 const FIRST_LINE = /^[^\r\n]*(\r\n|\r|\n)?/;
 
@@ -12,6 +12,8 @@ export class TerminalKeyboard {
   readonly input = new PassThrough({ encoding: 'utf8' });
   private typeAhead = '';
   private isReading = false;
+  /** While this is set, it gets every key. */
+  private program: Writable | undefined;
 
   constructor(
     private readonly stdin: NodeJS.ReadStream,
@@ -45,6 +47,18 @@ export class TerminalKeyboard {
     }
   }
 
+  /** Sends all keys to a program with a terminal of its own, beginning with those typed ahead. */
+  divertTo(program: Writable): Disposable {
+    this.program = program;
+    program.write(this.typeAhead);
+    this.typeAhead = '';
+    return {
+      [Symbol.dispose]: () => {
+        this.program = undefined;
+      },
+    };
+  }
+
   /** Restores the terminal. */
   close(): void {
     this.stdin.off('data', this.onData);
@@ -53,6 +67,7 @@ export class TerminalKeyboard {
   }
 
   private readonly onData = (chunk: string): void => {
+    if (this.program) return void this.program.write(chunk);
     if (this.isReading) return this.feed(chunk);
     const ctrlCIndex = chunk.lastIndexOf(CTRL_C);
     if (ctrlCIndex < 0) {

@@ -27,7 +27,7 @@ export function openShellIO(session: () => SessionCallbacks): ShellIO {
 
 export class TerminalIO extends ShellIO {
   readonly isTerminal = true;
-  private readonly keyboard: TerminalKeyboard;
+  readonly keyboard: TerminalKeyboard;
   private readonly savedHistory = new History();
   readonly history: readonly string[] = this.savedHistory.lines;
   private editor: Interface | undefined;

@@ -2,7 +2,7 @@
 
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { compiledModule } from '../../core/workers/compiled.ts';
-import type { CustomRunner } from '../run/pool/run-worker.ts';
+import type { CustomRunner } from '../run/custom-runner.ts';
 import type { Installation } from './install/install.ts';
 
 export interface RealOptions {

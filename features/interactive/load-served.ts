@@ -7,10 +7,10 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { LoadSettings } from '../../core/scenario/deciding-settings.ts';
 import { withoutDefaultRestartTimes } from '../../core/scenario/default-timing.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
-import { rejectCommands } from '../../core/scenario/real-members.ts';
-import { type LoadedFiles, loadProject } from '../project/load-project.ts';
+import { type LoadedFiles, type LoadOptions, loadProject } from '../project/load-project.ts';
 import type { BaseOverrides } from './shell/base.ts';
 import { loadBaseScenario } from './shell/load-base.ts';
+import type { SessionOrigin } from './shell/session-text.ts';
 
 /** A file name, and the text if it should not be read from that file. */
 export interface ServedFile {
@@ -22,12 +22,18 @@ export interface LoadServedOptions extends BaseOverrides, Partial<Pick<LoadSetti
   readonly timeline: ServedFile | undefined;
   readonly params: Readonly<Record<string, string>>;
   readonly cwd: string;
+  /** False for a shell, which would only take ports away from the user's other programs. */
+  readonly publishesPorts: boolean;
 }
 
 export interface ServedScenario extends Pick<LoadedFiles, 'sources' | 'warnings' | 'loaded'> {
   readonly scenario: ScenarioModel;
   readonly registry: Registry;
   readonly seed: number;
+  /** The file that names the cluster. */
+  readonly origin: SessionOrigin;
+  /** Those with which its files can be loaded again. */
+  readonly loadOptions: LoadOptions;
 }
 
 /**
@@ -54,14 +60,20 @@ export async function loadServedScenario(
   const base = await loadBaseScenario(file.name, { ...baseOptions, text: file.text });
   if (!base.scenario) return base.files;
 
-  rejectCommands(base.scenario.cluster, '`quorate serve`');
+  const { source, addedHost } = base;
+  const choices = { start, seed, addedHost, isInline: file.text !== undefined };
+  const origin = { file: base.file, source, choices };
+  const texts = new Map(
+    [file, timeline].flatMap((given) => (given?.text ? [[given.name, given.text]] : [])),
+  );
+  const loadOptions = { params, cwd, texts, software };
   if (!timeline) {
     const name = base.scenario.cluster.name;
-    return toServedScenario({ ...base.scenario, name, file: base.file }, base.files, seed);
+    const scenario = { ...base.scenario, name, file: base.file };
+    return { ...toServedScenario(scenario, base.files, seed), origin, loadOptions };
   }
 
-  const texts = new Map([file, timeline].flatMap(({ name, text }) => (text ? [[name, text]] : [])));
-  const files = await loadProject([timeline.name], { params, cwd, texts, software });
+  const files = await loadProject([timeline.name], { ...loadOptions, addedHost });
   if (files.problems.length > 0) return files;
 
   const [scenario, another] = files.scenarios;
@@ -74,14 +86,14 @@ export async function loadServedScenario(
   const [own, expected] = [scenario.cluster, base.scenario.cluster].map(comparedPart);
   if (!isDeepStrictEqual(own, expected))
     throw new QuorateError('serve/other-cluster', { timeline: timeline.name, file: base.file });
-  return toServedScenario(scenario, files, seed);
+  return { ...toServedScenario(scenario, files, seed), origin, loadOptions };
 }
 
 function toServedScenario(
   scenario: ScenarioModel,
   { registries, sources, warnings, loaded }: LoadedFiles,
   seed: number | undefined,
-): ServedScenario {
+): Omit<ServedScenario, 'origin' | 'loadOptions'> {
   const registry = registries.get(scenario.cluster)!;
   return { scenario, registry, seed: seed ?? scenario.seed, sources, warnings, loaded };
 }

@@ -4,19 +4,27 @@
  */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import { hostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { isLoopback } from '../../core/runner/specification.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
+import { realRolesOn, simulatedPortsOn } from '../../core/scenario/real-members.ts';
 import type { Endpoint, Neighbour, PortForward } from '../live/gateway/endpoints.ts';
-import { MAX_PORT } from '../live/gateway/endpoints.ts';
+import { MAX_PORT, portName } from '../live/gateway/endpoints.ts';
 import { LOOPBACK } from '../machine/network/loopback.ts';
+import type { PortRequest } from '../machine/network/published-port.ts';
 
 /** Maps a simulated port to a local port. 0 picks a free local port. */
 export type PortMap = Readonly<Record<number, number>>;
 
+/** Like {@link PortMap}, and a port of a real member may be written as `53/udp`. */
+export type ForwardedPorts = Readonly<Record<number | `${number}/${'tcp' | 'udp'}`, number>>;
+
 export interface ForwardingOptions {
   /** Host -> the ports to open to real programs, each with its local port. */
-  readonly forward?: Readonly<Record<string, PortMap>>;
+  readonly forward?: Readonly<Record<string, ForwardedPorts>>;
   /** Real programs that simulated hosts can reach: name or address -> simulated port -> real port. */
   readonly neighbours?: Readonly<Record<string, PortMap>>;
 }
@@ -25,19 +33,29 @@ export interface ForwardingOptions {
 export function addressesByHostPort(
   endpoints: readonly Endpoint[],
 ): Readonly<Record<string, string>> {
+  const nameOf = (endpoint: Endpoint) => `${endpoint.host}:${portName(endpoint)}`;
   return Object.fromEntries(
-    endpoints.map(({ host, port, address }) => [`${host}:${port}`, address]),
+    uniqueBy(endpoints, nameOf).map((endpoint) => [nameOf(endpoint), endpoint.address]),
   );
 }
 
-/** @throws QuorateError serve/unknown-host, serve/bad-neighbour, serve/bad-port */
+export interface Forwarding {
+  /** To simulated daemons. */
+  readonly forwards: readonly PortForward[];
+  /** To real members. */
+  readonly memberForwards: readonly PortRequest[];
+  readonly neighbours: readonly Neighbour[];
+}
+
+/** @throws QuorateError serve/no-udp, serve/unknown-host, serve/bad-neighbour, serve/bad-port */
 export function parseForwarding(
-  { hosts }: ClusterModel,
+  cluster: ClusterModel,
+  registry: Registry,
   options: ForwardingOptions,
-): { readonly forwards: readonly PortForward[]; readonly neighbours: readonly Neighbour[] } {
+): Forwarding {
   const { neighbours = {} } = options;
   const portsByHost = options.forward ?? {};
-  const names = hosts.map(({ name }) => name);
+  const names = cluster.hosts.map(({ name }) => name);
   const unknown = Object.keys(portsByHost).find((host) => !names.includes(host));
   if (unknown !== undefined)
     throw new QuorateError('serve/unknown-host', { host: unknown, hosts: formatList(names) });
@@ -48,21 +66,51 @@ export function parseForwarding(
       throw new QuorateError('serve/bad-neighbour', { name });
   }
 
+  const requests = Object.entries(portsByHost).flatMap(([host, ports]) => requestsOf(host, ports));
+  const isOfMember = (request: PortRequest) => reachesMember(request, cluster, registry);
   return {
-    forwards: Object.entries(portsByHost).flatMap(([host, ports]) =>
-      portPairs(ports, 0).map(([port, at]) => ({ host, port, at })),
-    ),
+    forwards: requests.filter((request) => !isOfMember(request)).map(toSimulatedForward),
+    memberForwards: requests.filter(isOfMember),
     neighbours: Object.entries(neighbours).map(([name, ports]) => {
       const address = isLoopback(name) ? name : LOOPBACK;
-      return { name, routes: portPairs(ports, 1).map(([port, at]) => ({ port, at, address })) };
+      return { name, routes: portPairs(ports).map(([port, at]) => ({ port, at, address })) };
     }),
   };
 }
 
-function portPairs(ports: PortMap, minLocalPort: number): [number, number][] {
+function requestsOf(host: string, ports: ForwardedPorts): PortRequest[] {
+  return Object.entries(ports).map(([key, localPort]) => ({
+    host,
+    port: checkPort(Number(key.replace(/\/(tcp|udp)$/, '')), 1),
+    protocol: key.endsWith('/udp') ? 'udp' : 'tcp',
+    localPorts: checkPort(localPort, 0) === 0 ? [] : [localPort],
+  }));
+}
+
+/** Without an isolated network, a member's only port in the cluster is its `http` port, which is a simulated one. */
+function reachesMember(
+  { host, port }: PortRequest,
+  cluster: ClusterModel,
+  registry: Registry,
+): boolean {
+  if (!cluster.network.isolated || realRolesOn(cluster, host).length === 0) return false;
+  return !simulatedPortsOn(hostPlan(cluster, host), cluster, registry).includes(port);
+}
+
+function toSimulatedForward({
+  host,
+  port,
+  protocol,
+  localPorts: [at = 0],
+}: PortRequest): PortForward {
+  if (protocol === 'udp') throw new QuorateError('serve/no-udp', { name: `${host}:${port}/udp` });
+  return { host, port, at };
+}
+
+function portPairs(ports: PortMap): [number, number][] {
   return Object.entries(ports).map(([port, localPort]) => [
     checkPort(Number(port), 1),
-    checkPort(localPort, minLocalPort),
+    checkPort(localPort, 1),
   ]);
 }
 

@@ -6,7 +6,9 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { servedRole } from '../../core/plugin/loading/served-role.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
+import { commandPrograms } from '../../core/scenario/real-members.ts';
 import type { Neighbour, PortForward } from '../live/gateway/endpoints.ts';
+import type { PortRequest } from '../machine/network/published-port.ts';
 import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';
 import { planTlsPorts, type ServedTls, type UserStores } from './tls/served-tls.ts';
 
@@ -17,6 +19,8 @@ export interface PortPlan {
   readonly ports: Readonly<Record<string, number>>;
   /** Additional simulated ports to forward, such as peer ports. */
   readonly forwards?: readonly PortForward[];
+  /** The forwarded ports of real members. */
+  readonly memberForwards?: readonly PortRequest[];
   /** The ports with TLS, and their certificates. */
   readonly tls?: ServedTls;
   /** Opens the web ports of all daemons. */
@@ -48,7 +52,7 @@ export function planPorts(
   options: PortOptions & ForwardingOptions & UserStores,
 ): PortPlan {
   const ports = assignClientPorts(cluster, registry, options);
-  const forwarding = parseForwarding(cluster, options);
+  const forwarding = parseForwarding(cluster, registry, options);
   const servers = cluster.hosts.filter(({ name }) => name in ports);
   const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
 
@@ -69,16 +73,19 @@ function checkClientHosts({ hosts }: ClusterModel, wanted: readonly string[]): s
 
 /** Returns the local port for each server's host. */
 function assignClientPorts(
-  { file, hosts }: ClusterModel,
+  cluster: ClusterModel,
   registry: Registry,
   { first, byHost = {}, web }: PortOptions,
 ): Readonly<Record<string, number>> {
+  const { file, hosts } = cluster;
   const serverRole = servedRole(registry);
   const serverHosts = hosts.flatMap(({ name, roles }) =>
     roles.some((role) => role === serverRole) ? [name] : [],
   );
   const hasWeb = web && [...registry.roles.values()].some(({ definition }) => definition.webPort);
-  if (serverHosts.length === 0 && !hasWeb) throw new QuorateError('serve/no-client-port', { file });
+  const servesNothing =
+    serverHosts.length === 0 && !hasWeb && commandPrograms(cluster).length === 0;
+  if (servesNothing) throw new QuorateError('serve/no-client-port', { file });
 
   const unknownHost = Object.keys(byHost).find((name) => !serverHosts.includes(name));
   if (unknownHost !== undefined)

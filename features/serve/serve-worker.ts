@@ -16,6 +16,8 @@ import type {
   ServedRunApi,
   WebPort,
 } from '../../core/runner/modes/served-controller.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
+import type { RunNotice } from '../../core/runner/run-notice.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
 import { preparedForVerdict } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
@@ -32,6 +34,7 @@ import {
 } from '../live/gateway/endpoints.ts';
 import { Gateway } from '../live/gateway/gateway.ts';
 import type { TlsPort } from '../live/gateway/tls-port.ts';
+import type { LiveSockets } from '../live/live-sockets.ts';
 import { RealTimeClock } from '../live/real-time-clock.ts';
 import { inputSourceId, inputsForReplay } from '../live/recording/read-recording.ts';
 import {
@@ -43,18 +46,20 @@ import {
   type RecordingEnd,
   type RecordingHeader,
 } from '../live/recording/recording.ts';
-import { runScenario } from '../run/run.ts';
+import { type CustomRunner, loadRunner } from '../run/custom-runner.ts';
 import type { PortPlan } from './ports.ts';
 
 export interface ServeTask extends PortPlan {
   /** The cluster and its timeline, which is paced by the wall clock. With an empty timeline, the run awaits steps. */
   readonly scenario: ScenarioModel;
   readonly seed: number;
-  /** Undefined without a timeline, since nothing is claimed then. */
+  /** Undefined if nothing is claimed: without a timeline, and without real processes. */
   readonly isStrict?: boolean | undefined;
   readonly executor: 'threads' | 'inline';
   /** A file that records all inputs as they arrive. */
   readonly recording: string | undefined;
+  /** Set if the cluster has real processes. It gets the clock and the gateway as `sockets`. */
+  readonly runner?: CustomRunner | undefined;
   readonly port: MessagePort;
   readonly progressMemory: SharedArrayBuffer;
 }
@@ -68,10 +73,11 @@ export type ServeCall =
 
 export type ServeMessage =
   | { readonly kind: 'step'; readonly step: StepResult }
+  | { readonly kind: 'notice'; readonly notice: RunNotice }
   /** Sent before `ready`, and again whenever more web ports open. */
   | { readonly kind: 'web'; readonly endpoints: readonly WebEndpoint[] }
   | { readonly kind: 'ready'; readonly endpoints: Endpoints }
-  /** In a strict run, `peers` repeat the run up to this moment. */
+  /** In a strict, simulated run, `peers` repeat the run up to this moment. */
   | { readonly kind: 'timeline-over'; readonly peers: ExternalPeers | undefined }
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown };
 
@@ -149,7 +155,7 @@ class ServedWorker {
     };
 
     this.recorder = recording === undefined ? undefined : new Recorder(recording, header);
-    this.inputs = isStrict ? [] : undefined;
+    this.inputs = isStrict && !task.runner ? [] : undefined;
   }
 
   private record(arrivals: readonly ExternalInput[], time: number): void {
@@ -164,29 +170,15 @@ class ServedWorker {
   }
 
   async run(): Promise<ScenarioResult> {
-    const {
-      scenario,
-      seed,
-      isStrict = false,
-      executor,
-      progressMemory,
-      port,
-      clientHosts,
-    } = this.task;
+    const { scenario, isStrict = false, runner, port } = this.task;
     port.on('message', (message: MainMessage) => this.onMessage(message));
 
     let end: RecordingEnd | undefined;
     try {
-      const { result } = await runScenario(preparedForVerdict(scenario, isStrict), {
-        seed,
-        executor,
-        progressMemory,
-        fenced: true,
-        interrupted: () => false,
-        onStep: (step) => this.post({ kind: 'step', step }),
-        onProgress: () => {},
-        outside: { inputs: [], neighbours: this.neighbours, clientHosts, live: this.live() },
-      });
+      const run = await loadRunner(runner);
+      // A watch would keep real processes running for checks that no timeline has.
+      const isWatched = isStrict && !(runner && scenario.timeline.length === 0);
+      const { result } = await run(preparedForVerdict(scenario, isWatched), this.runOptions());
       const { traceHash, virtualTimeMs } = result;
       end = { ended: Math.round(virtualTimeMs * 1_000), traceHash };
       if (this.listenError !== undefined) throw this.listenError;
@@ -195,6 +187,22 @@ class ServedWorker {
       await this.gateway.close();
       this.recorder?.close(end);
     }
+  }
+
+  private runOptions(): RunOptions & { readonly sockets: LiveSockets } {
+    const { seed, executor, progressMemory, clientHosts } = this.task;
+    return {
+      seed,
+      executor,
+      progressMemory,
+      fenced: true,
+      interrupted: () => false,
+      onStep: (step) => this.post({ kind: 'step', step }),
+      onProgress: () => {},
+      onNotice: (notice) => this.post({ kind: 'notice', notice }),
+      outside: { inputs: [], neighbours: this.neighbours, clientHosts, live: this.live() },
+      sockets: { clock: this.clock, gateway: this.gateway },
+    };
   }
 
   private live(): LiveConnection {

@@ -7,10 +7,12 @@ import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { abortedResult, threadDiedError } from '../../core/runner/aborted-run.ts';
 import type { ExternalPeers, StepAnswer } from '../../core/runner/modes/served-controller.ts';
+import type { RunNotice } from '../../core/runner/run-notice.ts';
 import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
 import { conclude } from '../../core/runner/verdict/verdict.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import type { ControlledRun, Queries } from '../live/control/controlled-run.ts';
+import type { MembersChannel } from '../live/control/live-members.ts';
 import type { Endpoints, WebEndpoint } from '../live/gateway/endpoints.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';
 import type { MainMessage, ServeCall, ServeMessage, ServeTask } from './serve-worker.ts';
@@ -23,6 +25,9 @@ export interface ServeRequest extends Omit<ServeTask, 'port' | 'progressMemory'>
   readonly onStep: (step: StepResult) => void;
   /** Called when {@link ServedRun.web} has grown. */
   readonly onWeb?: () => void;
+  readonly onNotice?: (notice: RunNotice) => void;
+  /** Goes with `runner`. The run closes it. */
+  readonly members?: MembersChannel | undefined;
 }
 
 interface PendingCall {
@@ -35,12 +40,16 @@ export class ServedRun implements ControlledRun {
   readonly ready: Promise<Endpoints>;
   /** The result. Resolves when the run ends by itself, through {@link stop} or with a failure. */
   readonly ended: Promise<ScenarioResult>;
-  /** Resolves when the timeline has passed, in a strict run with its result. Never resolves otherwise. */
+  /**
+   * Resolves when the timeline has passed, in a strict run with its result. Never resolves otherwise. With real
+   * processes, only its checks are known to have held: the notes come with {@link ended}.
+   */
   readonly timelinePassed: Promise<ScenarioReport | undefined>;
   /** The forwarded web ports. Grows when a command starts a daemon on a host that was not configured for it. */
   readonly web: WebEndpoint[] = [];
   /** The certificate files that TLS clients need. */
   readonly certificates: ServedTls['files'] | undefined;
+  readonly members: MembersChannel | undefined;
   private readonly port: MessagePort;
   private readonly closed: Promise<void>;
   private readonly pendingCalls = new Map<number, PendingCall>();
@@ -60,6 +69,7 @@ export class ServedRun implements ControlledRun {
     private readonly thread = new ServingThread(),
   ) {
     this.certificates = request.tls?.files;
+    this.members = request.members;
     this.ready = new Promise((resolve, reject) => {
       this.resolveReady = resolve;
       this.rejectReady = reject;
@@ -104,7 +114,7 @@ export class ServedRun implements ControlledRun {
 
   private async run(port: MessagePort): Promise<ScenarioResult> {
     const startedAt = performance.now();
-    const { onStep, onWeb, ...request } = this.request;
+    const { onStep, onWeb, onNotice, members, ...request } = this.request;
     const { scenario } = request;
     const watchdog = new Watchdog(scenario, this.thread.limits.watchdogSeconds);
     const task: ServeTask = { ...request, port, progressMemory: watchdog.board.shared };
@@ -133,6 +143,13 @@ export class ServedRun implements ControlledRun {
     return conclude(judged, { failure: judged.failure ?? this.timelineFailure });
   }
 
+  private async onReady(endpoints: Endpoints): Promise<void> {
+    // If the run has ended meanwhile, `end` rejects the promise with the reason.
+    const published = this.members ? await this.members.publishedPorts().catch(() => {}) : [];
+    if (published)
+      this.resolveReady({ ...endpoints, forwards: [...published, ...endpoints.forwards] });
+  }
+
   private async onTimelineOver(peers: ExternalPeers | undefined): Promise<void> {
     const { signal } = this.running;
     const result = peers && (await judgeTimeline(this.request, peers, signal));
@@ -153,12 +170,14 @@ export class ServedRun implements ControlledRun {
   private async close(): Promise<void> {
     this.running.abort();
     this.port.close();
+    this.members?.close();
     if (this.request.tls) removeGeneratedFiles(this.request.tls);
     await Promise.all([this.thread.close(), this.closed]);
   }
 
   private onMessage(message: ServeMessage): void {
-    if (message.kind === 'ready') return this.resolveReady(message.endpoints);
+    if (message.kind === 'ready') return void this.onReady(message.endpoints);
+    if (message.kind === 'notice') return this.request.onNotice?.(message.notice);
     if (message.kind === 'timeline-over') return void this.onTimelineOver(message.peers);
     if (message.kind === 'web') {
       this.web.push(...message.endpoints);

@@ -8,11 +8,16 @@ import type { WallClock } from '../../core/result/wall-clock.ts';
 import { notesOn } from '../../core/rules/judge.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { OUTSIDE_HOST } from '../../core/scenario/real-members.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import type { LiveSockets } from '../live/live-sockets.ts';
+import { findDiskObstacle } from '../machine/disk/requirements.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { withDisksOnDemand } from './faults/disks-on-demand.ts';
 import { RealFaults } from './faults/real-faults.ts';
 import { findInputs } from './inputs/inputs.ts';
+import { type LiveSettings, openMembers } from './live/open-members.ts';
+import { RecentLogs } from './live/recent-logs.ts';
 import { ClusterImages } from './members/containers/cluster-images.ts';
 import type { MemberPowerCut } from './members/member-disks.ts';
 import { MemberStates } from './members/member-states.ts';
@@ -27,19 +32,32 @@ import { maskedReport, outsideSecrets, withoutSecrets } from './secrets/output-s
 import { servicesMode } from './services-mode.ts';
 import { StallJudge } from './stalls/judge.ts';
 
-interface RunnerSettings {
-  readonly keepLogs?: string;
+export interface RunnerSettings {
+  readonly keepLogs?: string | undefined;
   /** The secrets in the user's files. Reporters mask them later, but kept files pass through no reporter. */
   readonly spellings?: readonly (readonly [spelling: string, secret: string])[];
   /** The paths of the steps to skip once a history looks wrong. */
-  readonly optionalSteps?: readonly string[];
+  readonly optionalSteps?: readonly string[] | undefined;
+  readonly live?: LiveSettings | undefined;
+}
+
+interface CommandOptions extends RunOptions {
+  readonly areImagesChecked?: boolean;
+  /** Set by `serve`. */
+  readonly sockets?: LiveSockets;
+}
+
+interface RunExtras extends Pick<RunnerSettings, 'optionalSteps' | 'live'> {
+  readonly keptOutput?: KeptOutput | undefined;
+  /** For the logs of a live run. */
+  readonly mask?: SecretMask;
 }
 
 /** For the command line, which has prepared the images, and whose own mask knows only the secrets in the user's files. */
 export default async function runMasked(
   scenario: ScenarioModel,
   options: RunOptions,
-  { keepLogs, spellings = [], optionalSteps }: RunnerSettings = {},
+  { keepLogs, spellings = [], optionalSteps, live }: RunnerSettings = {},
 ): Promise<RunReport> {
   const inputs = findInputs(scenario);
   const knownSecrets = new SecretMask(
@@ -57,8 +75,7 @@ export default async function runMasked(
   const unmasked = await runWithCommands(
     scenario,
     { ...options, onStep, onNotice, areImagesChecked: true },
-    keptOutput,
-    optionalSteps,
+    { keptOutput, optionalSteps, live, mask: allSecrets },
   );
   const report = maskedReport(unmasked, knownSecrets);
   if (!keptOutput) return report;
@@ -71,13 +88,14 @@ export default async function runMasked(
 /** @throws QuorateError services/windows, services/keeper-ended, services/endless-output, real/no-disk, real/disk-lost */
 export async function runWithCommands(
   written: ScenarioModel,
-  { areImagesChecked, ...options }: RunOptions & { readonly areImagesChecked?: boolean },
-  keptOutput?: KeptOutput,
-  optionalSteps?: readonly string[],
+  { areImagesChecked, sockets, ...options }: CommandOptions,
+  { keptOutput, optionalSteps, live, mask }: RunExtras = {},
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
-  const scenario = withDisksOnDemand(written);
+  // Any fault may be sent to a live run, so it has the disks if the machine allows.
+  const diskObstacle = live && written.cluster.disk.isOnDemand && findDiskObstacle();
+  const scenario = live && !diskObstacle ? written : withDisksOnDemand(written);
   // Ctrl-C also ends a `version` command, which is in Quorate's process group.
   const versions = await checkVersions(scenario.cluster).catch((error) =>
     options.interrupted?.() ? [] : Promise.reject(error),
@@ -85,11 +103,22 @@ export async function runWithCommands(
   const images = await ClusterImages.load(scenario.cluster, { isChecked: areImagesChecked });
 
   const commands = new StartedCommands();
-  await using resources = await openResources(scenario, options.seed, (source, lines) =>
-    keptOutput?.logs.append(source, lines, commands.all),
-  );
+  const recentLogs = live && new RecentLogs(scenario.cluster);
+  await using resources = await openResources(scenario, options.seed, {
+    sockets,
+    relayHost: live?.ports.length ? OUTSIDE_HOST : undefined,
+    onLines(source, lines) {
+      keptOutput?.logs.append(source, lines, commands.all);
+      recentLogs?.append(source, lines);
+    },
+  });
   const { pace, disks, isolation } = resources;
   if (isolation) await images.prepareOwners(isolation);
+
+  const readLog = (host: string, from: number) =>
+    withoutSecrets(recentLogs!.read(host, from), new SecretMask(mask, commands.all));
+  using _opened =
+    live && (await openMembers(live, { cluster: scenario.cluster, resources, readLog }));
 
   const members = new MemberStates();
   const faults = new RealFaults();
@@ -97,7 +126,7 @@ export async function runWithCommands(
   const mode = servicesMode(
     resources,
     { commands, members, faults, stalls },
-    { images, kept: keptOutput, optionalSteps, onNotice: options.onNotice },
+    { images, kept: keptOutput, optionalSteps, diskObstacle, onNotice: options.onNotice },
   );
 
   let mayFail = true;
@@ -120,8 +149,10 @@ export async function runWithCommands(
       ...(disks?.mounts.notesOnUnsupportedCalls(scenario) ?? []),
     ];
 
-    // The members' states and data are for the report of a failure. Notes and strict rules can still fail a run that passed.
-    mayFail = !result.passed || notes.length > 0 || scenario.watchProfile !== undefined;
+    // The members' states and data are for the report of a failure. Notes and strict rules can still fail a run that passed,
+    // and so can the user's own tests.
+    const isJudgedLater = scenario.watchProfile !== undefined || live !== undefined;
+    mayFail = !result.passed || notes.length > 0 || isJudgedLater;
     const realProcesses = {
       lagMs: stalls.lagMs,
       ...(stalled.isRepeatable && { isRepeatable: true }),

@@ -2,16 +2,16 @@
 
 import { compiledModule } from '../../core/workers/compiled.ts';
 import type { SecretMask } from '../../report/redaction/secret-mask.ts';
-import type { CustomRunner } from '../run/pool/run-worker.ts';
+import type { CustomRunner } from '../run/custom-runner.ts';
+import type { RunnerSettings } from './run.ts';
 
 /** @param mask knows the secrets that only the user's files name, such as the default of a parameter */
 export function commandsRunner(
-  keepLogs: string | undefined,
   mask: SecretMask,
-  optionalSteps: readonly string[] = [],
+  settings: Omit<RunnerSettings, 'spellings'>,
 ): CustomRunner {
   return {
     moduleUrl: compiledModule('features/services/run.js'),
-    settings: { keepLogs, spellings: [...mask.spellings], optionalSteps },
+    settings: { ...settings, spellings: [...mask.spellings] } satisfies RunnerSettings,
   };
 }

@@ -12,6 +12,7 @@ import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { RunObserver } from '../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
+import type { DiskObstacle } from '../machine/disk/requirements.ts';
 import {
   failOnExitAtStart,
   observeUnusableClients,
@@ -24,6 +25,8 @@ import { observeIdleDiskFaults } from './faults/idle-faults.ts';
 import type { RealFaults } from './faults/real-faults.ts';
 import { failOnUnhealthyDependency } from './health/dependencies.ts';
 import { Recoveries } from './health/recoveries.ts';
+import { lastExitsObserver } from './live/last-exits.ts';
+import { SentFaults } from './live/sent-faults.ts';
 import type { ClusterImages } from './members/containers/cluster-images.ts';
 import { observeDoubtfulKeys } from './members/containers/doubtful-keys.ts';
 import type { MemberDisks } from './members/member-disks.ts';
@@ -52,13 +55,15 @@ interface ModeOptions {
   readonly images: ClusterImages;
   readonly kept: KeptOutput | undefined;
   readonly optionalSteps: readonly string[] | undefined;
+  /** Why a live run lacks the disks that its cluster has on demand. */
+  readonly diskObstacle: DiskObstacle | undefined;
   readonly onNotice: RunOptions['onNotice'];
 }
 
 export function servicesMode(
   resources: RunResources,
   { commands, members, faults, stalls }: RunRecords,
-  { images, kept, optionalSteps = [], onNotice }: ModeOptions,
+  { images, kept, optionalSteps = [], diskObstacle, onNotice }: ModeOptions,
 ): RunMode {
   const { gateway, pace, pageFile, disks, usedPaths, isolation } = resources;
   return {
@@ -100,6 +105,7 @@ export function servicesMode(
 
       return compact([
         onNotice && new ProgressNotices(timelineRun, onNotice),
+        !timelineRun.mode.endsWithTimeline && lastExitsObserver(timelineRun, resources),
         exits,
         ...stallObservers,
         outsideData,
@@ -110,6 +116,7 @@ export function servicesMode(
         restartObserver(timelineRun, members, onNotice),
         new RestartWatch(timelineRun, faults, onNotice),
         earlyEndObserver(histories, optionalSteps),
+        new SentFaults(timelineRun, diskObstacle),
       ]);
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Runs a simulated cluster that a test's real clients can connect to. It runs in its own thread at wall-clock speed,
- * and listens on free ports of 127.0.0.1, so that tests can run in parallel.
+ * Runs a cluster that a test's real clients can connect to. It runs in its own thread at wall-clock speed,
+ * and listens on 127.0.0.1. Simulated servers get free ports, so that tests can run in parallel.
  * ```ts
  * await using cluster = await serve('cluster.yaml');
  * const client = connect(cluster.connectString);
@@ -10,13 +10,15 @@
 
 import { resolve } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { ClusterModel } from '../../core/scenario/model.ts';
+import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import { loadServedScenario } from '../interactive/load-served.ts';
+import { ServedSession } from '../interactive/served-session.ts';
 import type { ForwardingOptions } from '../serve/forwarding.ts';
-import { findUncheckableInvariants, withoutInvariants } from '../serve/neighbour-invariants.ts';
 import { planPorts } from '../serve/ports.ts';
-import { ServedRun } from '../serve/served-run.ts';
 import type { UserStores } from '../serve/tls/served-tls.ts';
+import { ClusterImages } from '../services/members/containers/cluster-images.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
 import { invalidScenarioError, WrongScenario } from './problems.ts';
 import { ServedCluster } from './served-cluster.ts';
@@ -35,6 +37,10 @@ export interface ServeOptions extends ForwardingOptions, SharedOptions, UserStor
   readonly web?: boolean;
   /** A file that records what clients send, for `quorate run --replay`. */
   readonly record?: string;
+  /** Lets a Compose file, or programs with a `command`, run as real processes on this machine. */
+  readonly allowCommands?: boolean;
+  /** A directory in which to keep the logs of real processes. */
+  readonly keepLogs?: string;
   /** `inline`: all hosts share one worker thread. `threads`: one thread per host. */
   readonly executor?: 'inline' | 'threads';
 }
@@ -47,6 +53,8 @@ const OPTIONS: Readonly<Record<keyof ServeOptions, true>> = {
   ports: true,
   clients: true,
   record: true,
+  allowCommands: true,
+  keepLogs: true,
   executor: true,
   folder: true,
   forward: true,
@@ -82,38 +90,46 @@ export async function serve(
 
   const params = stringifyParams(options.params);
   const loaded = await keepingEnvironment(() =>
-    loadServedScenario(file, { timeline, start, seed, params, cwd: folder }),
+    loadServedScenario(file, { timeline, start, seed, params, cwd: folder, publishesPorts: true }),
   );
   if ('problems' in loaded) throw await invalidScenarioError(loaded.problems, loaded.sources);
 
-  const { scenario, registry, sources } = loaded;
-  const { cluster } = scenario;
+  const { cluster } = loaded.scenario;
+  await prepareMembers(cluster, options);
+
   const inDirectory = (path: string | undefined) => path && resolve(folder, path);
   const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inDirectory);
 
   const chosen =
     typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports ?? {} };
   const portOptions = { ...options, ...chosen, keyStore, trustStore };
-  const ports = planPorts(cluster, registry, portOptions);
-  const disabledInvariants = findUncheckableInvariants(scenario, registry, ports);
-  const served = new ServedRun({
-    scenario: withoutInvariants(scenario, disabledInvariants),
-    seed: loaded.seed,
-    isStrict: timeline && true,
+  const session = new ServedSession(loaded, {
+    ports: planPorts(cluster, loaded.registry, portOptions),
+    isStrict: true,
+    hasTimeline: timeline !== undefined,
     executor: options.executor ?? 'inline',
-    ...ports,
     recording: record === undefined ? undefined : resolve(folder, record),
+    keepLogs: inDirectory(options.keepLogs),
     onStep: () => {},
   });
-  const parts = { served, cluster, registry, sources, seed: loaded.seed, disabledInvariants };
 
-  const endpoints = await served.waitUntilReady();
-  if (endpoints) return new ServedCluster({ ...parts, endpoints });
+  const endpoints = await session.served.waitUntilReady();
+  if (endpoints) return new ServedCluster(session, endpoints);
 
   // The run ended before it was ready. If it failed, `close` throws its report, which says more than the error below.
-  await new ServedCluster({
-    ...parts,
-    endpoints: { clients: [], secure: [], forwards: [], ofHosts: [] },
-  }).close();
+  await new ServedCluster(session, { clients: [], secure: [], forwards: [], ofHosts: [] }).close();
   throw new QuorateError('serve/ended', { why: 'it ended before clients could connect' });
+}
+
+/** @throws QuorateError services/not-allowed, and errors of images */
+async function prepareMembers(
+  cluster: ClusterModel,
+  { allowCommands }: ServeOptions,
+): Promise<void> {
+  const [program] = commandPrograms(cluster);
+  if (!program) return;
+  if (allowCommands !== true)
+    throw new QuorateError('services/not-allowed', { name: program.name });
+
+  await ClusterImages.load(cluster, {});
 }

@@ -1,26 +1,24 @@
 /** The handle that `serve` returns to a test: the cluster's addresses, and methods to control the cluster. */
 
+import { resolve } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { writeOutput } from '../../core/base/output/outputs.ts';
 import type { RoleServing } from '../../core/plugin/declarations/role.ts';
 import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { asAccount } from '../../core/plugin/service-accounts.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
 import type { CommandResult } from '../../core/result/step.ts';
 import type { HostState } from '../../core/runner/modes/interactive-client.ts';
 import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
-import { syntheticSpan, toSourceNode } from '../../core/scenario/load/plain.ts';
-import { readStandaloneStep } from '../../core/scenario/validate/standalone-step.ts';
+import type { ClusterModel } from '../../core/scenario/model.ts';
+import { realRolesOn } from '../../core/scenario/real-members.ts';
+import { defaultStartCommand } from '../../core/scenario/validate/start-roles.ts';
 import { drawFailure } from '../../report/failure/failure.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { plainFormat } from '../../report/text/style.ts';
 import { prepareWidths } from '../../report/text/width.ts';
 import type { TraceLine } from '../../report/trace-lines.ts';
-import { StepQueue, type StepTarget } from '../live/control/step-queue.ts';
-import {
-  messageWithHint,
-  readSentStep,
-  SENT_FILE_NAME,
-  WrongStep,
-} from '../live/control/step-request.ts';
+import type { ServedSession } from '../interactive/served-session.ts';
 import {
   addressesByHost,
   connectString,
@@ -31,7 +29,6 @@ import {
 } from '../live/gateway/endpoints.ts';
 import { addressesByHostPort } from '../serve/forwarding.ts';
 import type { DisabledInvariant } from '../serve/neighbour-invariants.ts';
-import type { ServedRun } from '../serve/served-run.ts';
 import { UnexpectedResult } from './run.ts';
 import { formatSessionId } from './session-id.ts';
 
@@ -48,14 +45,6 @@ export type PlainStep = Readonly<Record<string, unknown>>;
 
 /** A host selector as in a scenario, such as `m1`, `leader of zookeeper` or `rest`, or a list of selectors. */
 export type Hosts = string | readonly string[];
-
-export interface ServedClusterOptions extends StepTarget {
-  readonly served: ServedRun;
-  readonly endpoints: Endpoints;
-  readonly sources: ReadonlyMap<string, string>;
-  readonly seed: number;
-  readonly disabledInvariants: readonly DisabledInvariant[];
-}
 
 /** A fault that lasts until {@link heal}. */
 export interface LastingFault {
@@ -103,49 +92,50 @@ export class ServedCluster implements AsyncDisposable {
   readonly secureClients: Readonly<Record<string, string>>;
   /** Paths of PEM files for TLS clients: the CA to trust, and a client certificate with its key. */
   readonly certificates: { readonly ca?: string; readonly client?: string };
-  /** Local addresses of the ports opened with `forward`: `m1:3888` -> `127.0.0.1:40123`. */
+  /** Local addresses of a Compose file's `ports` and of those in `forward`: `db:5432` -> `127.0.0.1:40123`. */
   readonly forwarded: Readonly<Record<string, string>>;
   readonly seed: number;
   /** The invariants that are off because of `neighbours`, each with the reason. */
   readonly disabledInvariants: readonly DisabledInvariant[];
-  readonly #options: ServedClusterOptions;
-  readonly #stepQueue: StepQueue;
+  readonly #session: ServedSession;
   /** Maps the name of each active fault to the call that started it, such as `pause m1`. */
   readonly #activeFaults = new Map<string, string>();
   #faultCount = 0;
   #closed: Promise<void> | undefined;
 
-  constructor(options: ServedClusterOptions) {
-    const { clients, forwards, secure } = options.endpoints;
-    this.#options = options;
-    this.#stepQueue = new StepQueue(options);
-    this.seed = options.seed;
-    this.disabledInvariants = options.disabledInvariants;
+  constructor(session: ServedSession, endpoints: Endpoints) {
+    const { clients, forwards, secure } = endpoints;
+    this.#session = session;
+    this.seed = session.loaded.seed;
+    this.disabledInvariants = session.disabledInvariants;
 
     this.connectString = connectString(clients);
     this.secureConnectString = connectString(secure);
-    this.clients = connectStringsByHost(options.endpoints, 'clients');
-    this.secureClients = connectStringsByHost(options.endpoints, 'secure');
-    this.certificates = options.served.certificates ?? {};
+    this.clients = connectStringsByHost(endpoints, 'clients');
+    this.secureClients = connectStringsByHost(endpoints, 'secure');
+    this.certificates = session.served.certificates ?? {};
     this.forwarded = addressesByHostPort(forwards);
     this.hosts = addressesByHost(clients);
   }
 
   /**
    * Kills processes with SIGKILL. `what` is a selector (`leader of zookeeper`, `each NameNode`), or a host name to
-   * select that host's client-facing server. Returns the hosts of the processes. @throws StepFailed
+   * select that host's real members or client-facing server. Returns the hosts of the processes. @throws StepFailed
    */
   async kill(what: string): Promise<readonly string[]> {
     return (await this.step({ fault: 'kill', ...this.#processSelector(what) })).hosts;
   }
 
-  /** Starts the client-facing server on these hosts, e.g. with `zkServer.sh start`. @throws StepFailed */
+  /** Starts the real members of these hosts, or their client-facing server, e.g. with `zkServer.sh start`. @throws StepFailed */
   async start(hosts: Hosts): Promise<readonly string[]> {
+    if (this.#haveMembers(hosts)) return this.#startMembers([hosts].flat());
     return this.#runOnHosts(hosts, this.#serving.start);
   }
 
-  /** Stops the client-facing server on these hosts, e.g. with `zkServer.sh stop`. @throws StepFailed */
+  /** Stops the real members of these hosts, or their client-facing server, e.g. with `zkServer.sh stop`. @throws StepFailed */
   async stop(hosts: Hosts): Promise<readonly string[]> {
+    if (this.#haveMembers(hosts))
+      return (await this.step({ fault: 'stop', process: 'each member', host: hosts })).hosts;
     return this.#runOnHosts(hosts, this.#serving.stop);
   }
 
@@ -198,12 +188,7 @@ export class ServedCluster implements AsyncDisposable {
    */
   async step(step: PlainStep | string): Promise<StepAnswer> {
     this.#checkOpen();
-    const answer = await this.#stepQueue.submit(async (context) => {
-      if (typeof step === 'string') return readSentStep(step, context);
-      const read = readStandaloneStep(toSourceNode(step, syntheticSpan(SENT_FILE_NAME)), context);
-      if ('verb' in read) return read;
-      throw new WrongStep(read, read.map(messageWithHint).join('\n'));
-    });
+    const answer = await this.#session.steps.submit(step);
     if (answer.passed) return answer;
     const title = answer.step?.title ?? (typeof step === 'string' ? step : JSON.stringify(step));
     throw new StepFailed(title, answer);
@@ -214,25 +199,42 @@ export class ServedCluster implements AsyncDisposable {
    * are started later.
    */
   get web(): WebUrls {
-    return urlsByDaemon(this.#options.served.web);
+    return urlsByDaemon(this.#session.served.web);
   }
 
   /** Returns the processes of each host and their states. */
   async state(): Promise<readonly HostState[]> {
     this.#checkOpen();
-    return this.#options.served.query('hosts');
+    return this.#session.served.query('hosts');
+  }
+
+  /** Returns the latest lines that the real members of a host have printed. @throws QuorateError serve/only-simulated, serve/unknown-host */
+  async log(host: string): Promise<readonly string[]> {
+    this.#checkOpen();
+    const { members } = this.#session.served;
+    if (!members) throw new QuorateError('serve/only-simulated');
+
+    const names = this.#cluster.hosts.map(({ name }) => name);
+    if (names.includes(host)) return (await members.log(host, 0)).lines;
+    throw new QuorateError('serve/unknown-host', { host, hosts: formatList(names) });
+  }
+
+  /** Saves the steps that have passed so far as a scenario. @throws QuorateError if that would replace a file of yours */
+  save(path: string): void {
+    const file = resolve(this.#session.loaded.loadOptions.cwd!, path);
+    writeOutput(file, this.#session.formatScenario(file), 'hash');
   }
 
   /** Returns the events from index `from` on, in the format of `--trace`. */
   async trace(from = 0): Promise<readonly TraceLine[]> {
     this.#checkOpen();
-    const { lines } = await this.#options.served.query('trace', from);
+    const { lines } = await this.#session.served.query('trace', from);
     return lines.map((line) => JSON.parse(line));
   }
 
   /** Resolves when the timeline has passed. @throws UnexpectedResult if its verdict is FAIL or UNKNOWN */
   async timelineEnded(): Promise<void> {
-    const { served } = this.#options;
+    const { served } = this.#session;
     await Promise.race([served.timelinePassed, served.ended.then(() => this.close())]);
   }
 
@@ -250,11 +252,13 @@ export class ServedCluster implements AsyncDisposable {
   }
 
   async #close(): Promise<void> {
-    const { served, sources, cluster } = this.#options;
+    const { served } = this.#session;
     await served.stop();
-    const ended = await served.ended;
+    const ended = await this.#session.completeLogs(await served.ended);
     if (!ended.failure) return;
-    const mask = new SecretMask(sources, cluster);
+
+    const { sources, steps } = this.#session;
+    const mask = new SecretMask(this.#session.mask, steps.sources);
     const result = mask.inData(ended);
     await prepareWidths(JSON.stringify(result), ...sources.values());
     const format = plainFormat(mask.reader((file) => sources.get(file)));
@@ -263,20 +267,40 @@ export class ServedCluster implements AsyncDisposable {
   }
 
   get #serving(): typeof DEFAULT_SERVING {
-    return servingDeclaration(this.#options.registry) ?? DEFAULT_SERVING;
+    return servingDeclaration(this.#session.loaded.registry) ?? DEFAULT_SERVING;
   }
 
-  /** Converts `what` to step options that select processes. A host name selects that host's client-facing server. */
+  /** Converts `what` to step options that select processes. A host name selects that host's real members or client-facing server. */
   #processSelector(what: string): PlainStep {
-    const isHost = this.#options.cluster.hosts.some(({ name }) => name === what);
-    return isHost ? { process: this.#serving.process, host: what } : { process: what };
+    const cluster = this.#cluster;
+    if (!cluster.hosts.some(({ name }) => name === what)) return { process: what };
+    return { process: this.#haveMembers(what) ? 'each member' : this.#serving.process, host: what };
+  }
+
+  get #cluster(): ClusterModel {
+    return this.#session.loaded.scenario.cluster;
+  }
+
+  /** Whether these are the names of hosts with real members. */
+  #haveMembers(hosts: Hosts): boolean {
+    return [hosts].flat().every((host) => realRolesOn(this.#cluster, host).length > 0);
+  }
+
+  async #startMembers(hosts: readonly string[]): Promise<readonly string[]> {
+    const states = await this.state();
+    for (const { host, roles: running } of states.filter(({ host }) => hosts.includes(host))) {
+      const isDown = (role: string) => !running.some((process) => process.role === role);
+      for (const role of realRolesOn(this.#cluster, host).filter(isDown))
+        await this.step({ host, run: defaultStartCommand(role) });
+    }
+    return hosts;
   }
 
   /** Returns the hosts that the command ran on. */
   async #runOnHosts(hosts: Hosts, command: string): Promise<readonly string[]> {
-    const { cluster, registry } = this.#options;
+    const { registry } = this.#session.loaded;
     const served = [...registry.roles.values()].find(({ definition }) => definition.serving);
-    const run = asAccount(cluster, served?.definition.account, command);
+    const run = asAccount(this.#cluster, served?.definition.account, command);
     const { step } = await this.step({ host: hosts, run });
     return step!.commands.map(({ host }) => host);
   }

@@ -9,8 +9,8 @@ import { machineTooSlow } from '../../core/rules/real-processes/machine-too-slow
 import { prepareReportWidths } from '../failure/failure.ts';
 import {
   formatLeniency,
+  formatNoteLine,
   identifyingFacts,
-  type NoteLine,
   outcomeBadge,
   outcomeOf,
   runNotes,
@@ -133,7 +133,7 @@ class PrettyReporter extends TextReporter {
     const notes = options.verbose
       ? [...describeWatches(scenario.watches ?? []), ...runNotes(scenario)]
       : shortNotes(scenario, info?.isNotedFor);
-    return notes.map((note) => this.formatNoteLine(note));
+    return notes.map((note) => formatNoteLine(note, this.style));
   }
 
   /** A stall that may explain a failure comes first, or the reader would look for a defect in the service. */
@@ -141,12 +141,7 @@ class PrettyReporter extends TextReporter {
     const isDoubt = ({ code, message }: Note) =>
       code === machineTooSlow.code && isMessage(message) && message.code === code;
     const note = scenario.failure && shownNotes(scenario).find(isDoubt);
-    return note ? [this.formatNoteLine(toNoteLine(note))] : [];
-  }
-
-  private formatNoteLine({ text, at }: NoteLine): string {
-    const place = at ? `   ${this.style.dim(`${at.file}:${at.line}`)}` : '';
-    return formatNote(text + place, this.style);
+    return note ? [formatNoteLine(toNoteLine(note), this.style)] : [];
   }
 
   private get hasOneScenario(): boolean {

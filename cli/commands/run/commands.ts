@@ -12,8 +12,8 @@ import { prepareImages } from '../../prepare-images.ts';
 import type { Selection } from '../../selection/selection.ts';
 import { toFlagName } from './settings.ts';
 
-/** Flags that repeat or suspend a run, which is not possible with real processes. */
-const UNSUPPORTED = ['why', 'whyRuns', 'verifyDeterminism', 'break', 'pause'] as const;
+/** Flags that repeat a run, which is not possible with real processes. */
+const UNSUPPORTED = ['why', 'whyRuns', 'verifyDeterminism'] as const;
 
 /** Removes the runs that may not start their real processes from the selection, and reports them as problems. */
 export function checkCommands(selection: Selection, flags: RunFlags): Selection {

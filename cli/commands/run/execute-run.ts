@@ -17,9 +17,9 @@ import {
 } from '../../../core/runner/verdict/verdict.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { CustomRunner } from '../../../features/run/custom-runner.ts';
 import type { TaskHooks } from '../../../features/run/pool/ordered-scheduler.ts';
 import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
-import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
 import { commandsRunner } from '../../../features/services/runner.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
@@ -117,11 +117,13 @@ function sweepFields(
 /** Returns the runner for real software or real processes. Undefined for a simulation, the only replayable kind. */
 function runnerFor(
   { scenario, recording }: PlannedRun,
-  { real, settings, reporter }: RunSession,
+  { real, settings: { keepLogs }, reporter, interactiveRun }: RunSession,
 ): CustomRunner | undefined {
   // A recording bypasses `checkCommands`, so never start its commands. Leave it to the simulator, which rejects them.
   const hasCommands = !recording && commandPrograms(scenario.cluster).length > 0;
-  return hasCommands ? commandsRunner(settings.keepLogs, reporter.mask) : real;
+  return hasCommands
+    ? commandsRunner(reporter.mask, { keepLogs, live: interactiveRun?.live })
+    : real;
 }
 
 function requestFor(

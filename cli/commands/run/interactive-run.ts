@@ -5,22 +5,28 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Breakpoints } from '../../../core/runner/modes/interactive-client.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { FileSteps } from '../../../features/interactive/shell/file-steps.ts';
 import { formatStepFailure } from '../../../features/interactive/shell/format.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
 import { writeScenario } from '../../../features/interactive/shell/save.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import { MembersChannel } from '../../../features/live/control/live-members.ts';
 import type { RunOutput, RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
+import type { LiveSettings } from '../../../features/services/live/open-members.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { styleForStream } from '../../../report/text/style.ts';
 import { pluralize } from '../../../report/text/units.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
+import { MEMBERS_HELP, TerminalMemberCommands } from '../../terminal/member-commands.ts';
 import { openShellIO } from '../../terminal/terminal-io.ts';
 import { troublesWithExercises } from '../troubles/log-lines.ts';
 
 export type InteractiveFlags = Pick<RunFlags, 'break' | 'pause' | 'color'>;
 
 export interface InteractiveRun {
+  /** Set if the cluster has real members. */
+  readonly live: LiveSettings | undefined;
   /** Runs the scenario and then restores the terminal. */
   run(request: RunRequest): Promise<RunOutput>;
   leave(): void;
@@ -54,7 +60,9 @@ export function openInteractiveRun(
   const greeting = flags.pause ? style.bold(scenario.name) : style.dim(PAUSED_HELP);
 
   const io = openShellIO(() => live);
+  const channel = commandPrograms(scenario.cluster).length > 0 ? new MembersChannel() : undefined;
   const live: LiveSession = new LiveSession({
+    members: channel && new TerminalMemberCommands(io, channel),
     mask: new SecretMask(scenario),
     io,
     style,
@@ -63,7 +71,7 @@ export function openInteractiveRun(
     stops,
     hints: scenario.exercise ? undefined : new TroubleHints(troublesWithExercises),
     pausing: flags.pause ?? false,
-    greeting: () => [greeting],
+    greeting: () => (channel ? [greeting, style.dim(MEMBERS_HELP)] : [greeting]),
     describe: (place) => [
       ...steps.describe(place, style),
       ...(place.failure ? formatStepFailure(place.failure, style) : []),
@@ -77,7 +85,12 @@ export function openInteractiveRun(
 
   return {
     leave: () => live.leave(),
-    run: (request) => runSession(live, pool, request).finally(() => io.close()),
+    live: channel && { channel: channel.name, ports: [] },
+    run: (request) =>
+      runSession(live, pool, request).finally(() => {
+        channel?.close();
+        io.close();
+      }),
   };
 }
 
@@ -102,7 +115,7 @@ function requireSameDirectory(path: string, scenarioFile: string): void {
 
 function runSession(live: LiveSession, pool: RunPool, request: RunRequest): Promise<RunOutput> {
   // The wall-clock limit does not apply to interactive runs.
-  const { onStep: _, timeoutMs: __, signal: callerSignal, ...options } = request;
+  const { onStep: _, timeoutMs: __, onNotice: ___, signal: callerSignal, ...options } = request;
 
   return live.run((client, sessionSignal) => {
     const signal = callerSignal ? AbortSignal.any([sessionSignal, callerSignal]) : sessionSignal;

@@ -3,7 +3,7 @@
 import { dirname, resolve } from 'node:path';
 import { openOutput } from '../../../core/base/output/outputs.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
-import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
+import type { CustomRunner } from '../../../features/run/custom-runner.ts';
 import type { RunInputs } from '../../../features/services/inputs/inputs.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { allowEmptySelection, type Selection } from '../../selection/selection.ts';

@@ -4,7 +4,7 @@ import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import { findUnsupported, prepareRealRuns } from '../../../features/apache/prepare.ts';
 import { realRunner } from '../../../features/apache/runner.ts';
-import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
+import type { CustomRunner } from '../../../features/run/custom-runner.ts';
 import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
 import type { Selection } from '../../selection/selection.ts';
 

@@ -47,6 +47,9 @@ export async function executeRuns(
         executeRun(planned, { ...session, spareThreads, notices }, hooks, onFailure);
       const discard = (attempt: ExecutedRun, why: string) =>
         completeKeptRun(attempt, planned, info, session, why);
+      // What the user has typed cannot be repeated.
+      if (session.interactiveRun) return execute();
+
       const attempts = { execute, discard };
       return sideBySide?.run(planned, attempts) ?? withRetries(attempts, settings);
     },

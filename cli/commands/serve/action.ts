@@ -1,254 +1,98 @@
-/** Implements `quorate serve`: runs the cluster in a thread until a signal or failure. */
+/** Implements `quorate serve`: checks the files and flags, and starts the cluster. */
 
 import { checkOutput } from '../../../core/base/output/outputs.ts';
-import type { ScenarioResult } from '../../../core/result/result.ts';
-import type { StepResult } from '../../../core/result/step.ts';
+import { problem } from '../../../core/plugin/values/problem.ts';
+import type { Problem } from '../../../core/plugin/values/source.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
-import {
-  loadServedScenario,
-  type ServedScenario,
-} from '../../../features/interactive/load-served.ts';
-import { type ControlServer, startControlServer } from '../../../features/live/control/server.ts';
-import type { Endpoints } from '../../../features/live/gateway/endpoints.ts';
-import type { PortMap } from '../../../features/serve/forwarding.ts';
-import {
-  type DisabledInvariant,
-  findUncheckableInvariants,
-  withoutInvariants,
-} from '../../../features/serve/neighbour-invariants.ts';
-import { type PortOptions, type PortPlan, planPorts } from '../../../features/serve/ports.ts';
-import { ServedRun } from '../../../features/serve/served-run.ts';
+import { loadServedScenario } from '../../../features/interactive/load-served.ts';
+import { planPorts } from '../../../features/serve/ports.ts';
 import { ServingThread } from '../../../features/serve/serving-thread.ts';
-import type { UserStores } from '../../../features/serve/tls/served-tls.ts';
-import { SecretMask } from '../../../report/redaction/secret-mask.ts';
-import { formatNote } from '../../../report/text/style.ts';
-import type { RunFlags } from '../../flags/run-flags.ts';
+import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
+import { mayRunCommands } from '../../flags/allow-commands.ts';
+import { throwConflict } from '../../flags/conflict.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { fileReader } from '../../output/outputs.ts';
-import { warningNotes } from '../../output/warning-notes.ts';
+import { prepareImages } from '../../prepare-images.ts';
+import { inputsOfRealRuns } from '../../real-inputs.ts';
 import { SignalHandler } from '../../signal-handler.ts';
-import {
-  formatReadyJson,
-  formatServedStep,
-  formatServeInfo,
-  formatServeResult,
-  formatStoppedTimelinePassed,
-  formatTimelinePassed,
-  formatVerdictJson,
-  formatWebRow,
-  type TextFormat,
-} from './format.ts';
+import type { ServeFlags } from './flags.ts';
+import type { Guest } from './guest.ts';
+import { Service } from './service.ts';
 
-interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserStores {
-  readonly config?: string | boolean;
-  readonly timeline?: string;
-  readonly start?: string;
-  readonly port?: PortOptions;
-  readonly forward?: Readonly<Record<string, PortMap>>;
-  readonly neighbour?: Readonly<Record<string, PortMap>>;
-  readonly client?: readonly string[];
-  readonly web?: boolean;
-  readonly json?: boolean;
-  /** The control port. False with `--no-control`. If undefined, a free port is used. */
-  readonly control?: number | false;
-  readonly token?: string;
-  readonly record?: string;
-  readonly executor: 'threads' | 'inline';
+/**
+ * Returns the exit code.
+ * @param words the user's command
+ * @throws QuorateError for invalid flags, files or ports
+ */
+export async function serveCommand(
+  file: string,
+  words: readonly string[],
+  flags: ServeFlags,
+): Promise<number> {
+  if (words.length === 0) return serveFile(file, flags);
+  const { UserCommand } = await import('./user-command.ts');
+  return serveFile(file, flags, new UserCommand(words));
 }
 
-/** The verdict of a timeline whose notes do not count. */
-const NOT_STRICT = { passed: true, isStrict: false, vacuous: [] };
-
-/** Returns the exit code. @throws QuorateError for invalid flags, files or ports */
-export async function serveCommand(file: string, flags: ServeFlags): Promise<number> {
+/** Serves until the guest has ended. Without one, it serves until a signal or a failure. */
+export async function serveFile(file: string, flags: ServeFlags, guest?: Guest): Promise<number> {
   const thread = new ServingThread();
+  const page = new CommandOutput(flags.color);
   try {
-    const { timeline, start, seed, param: params = {}, record } = flags;
-    const timelineFile = timeline === undefined ? undefined : { name: timeline };
+    const { timeline, start, seed, param: params = {} } = flags;
     const { software, isStrict } = (await loadProjectSettings(flags.config ?? true)).settings;
-    const options = { timeline: timelineFile, start, seed, params, software, cwd: process.cwd() };
-    const loaded = await loadServedScenario({ name: file }, options);
-    if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
+    const loaded = await loadServedScenario(
+      { name: file },
+      {
+        timeline: timeline === undefined ? undefined : { name: timeline },
+        publishesPorts: guest?.isCommand ?? true,
+        ...{ start, seed, params, software, cwd: process.cwd() },
+      },
+    );
+    if ('problems' in loaded) return await page.rejectFiles(loaded);
 
-    if (record !== undefined) checkOutput(record);
+    const { scenario, registry, sources } = loaded;
+    const interruption = new SignalHandler();
+    const problems = await prepareMembers(scenario, flags, interruption.abortSignal);
+    if (problems.length > 0) return await page.rejectFiles({ problems, sources });
+    if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
 
-    const wanted = {
-      ...flags,
-      ...flags.port,
-      clients: flags.client,
-      neighbours: flags.neighbour,
-    };
-    const ports = planPorts(loaded.scenario.cluster, loaded.registry, wanted);
-    return await new Service(loaded, flags, isStrict, ports, thread).serve();
+    for (const path of [flags.record, flags.save]) if (path !== undefined) checkOutput(path);
+
+    const wanted = { ...flags, ...flags.port, clients: flags.client, neighbours: flags.neighbour };
+    const ports = planPorts(scenario.cluster, registry, wanted);
+    const setting = { flags, isStrict, ports, thread, interruption, guest };
+    return await new Service(loaded, setting).serve();
   } finally {
     await thread.close();
   }
 }
 
-class Service {
-  private readonly page: CommandOutput;
-  private readonly format: TextFormat;
-  private readonly mask: SecretMask;
-  private readonly served: ServedRun;
-  private control: ControlServer | undefined;
-  private hasEnded = false;
-  private readonly disabledInvariants: readonly DisabledInvariant[];
-  private isVerdictPrinted = false;
-  /** Chains pending output, so that it is printed in order and after the server's addresses. */
-  private printed: Promise<void>;
-  private unblockOutput: () => void = () => {};
-  /** Number of web ports that have been printed. */
-  private printedWebPorts = 0;
-
-  constructor(
-    private readonly loaded: ServedScenario,
-    private readonly flags: ServeFlags,
-    isStrict: boolean,
-    ports: PortPlan,
-    thread: ServingThread,
-  ) {
-    this.page = new CommandOutput(flags.color);
-    this.format = { style: this.page.style, columns: process.stdout.columns || undefined };
-    this.mask = new SecretMask(loaded.sources, loaded.scenario);
-    this.disabledInvariants = findUncheckableInvariants(loaded.scenario, loaded.registry, ports);
-    this.printed = new Promise((resolve) => {
-      this.unblockOutput = resolve;
-    });
-
-    const request = {
-      scenario: withoutInvariants(loaded.scenario, this.disabledInvariants),
-      seed: loaded.seed,
-      isStrict: flags.timeline === undefined ? undefined : isStrict,
-      executor: flags.executor,
-      ...ports,
-      recording: flags.record,
-      onStep: (step: StepResult) => this.onStep(step),
-      onWeb: () => {
-        this.printed = this.printed.then(() => this.printNewWebPorts());
-      },
-    };
-    this.served = new ServedRun(request, thread);
-    void this.served.timelinePassed.then((result) => this.onTimelinePassed(result));
-    new SignalHandler(() => void this.served.stop());
+/** Checks that the real processes may and can run here, and unpacks their images. */
+async function prepareMembers(
+  scenario: ScenarioModel,
+  flags: ServeFlags,
+  signal: AbortSignal,
+): Promise<Problem[]> {
+  const [program] = commandPrograms(scenario.cluster);
+  if (!program) {
+    const why = 'it saves the logs of real processes';
+    if (flags.keepLogs !== undefined)
+      throwConflict(
+        '--keep-logs',
+        scenario.cluster.file,
+        why,
+        'Use `--record` for a simulated cluster.',
+      );
+    return [];
   }
 
-  /** Returns the exit code. */
-  async serve(): Promise<number> {
-    const { served } = this;
-    void served.ended.then(() => {
-      this.hasEnded = true;
-    });
+  const { name, command } = program;
+  if (!mayRunCommands(flags)) return [problem('services/not-allowed', { name }, command.at)];
 
-    try {
-      const endpoints = await served.waitUntilReady();
-      if (endpoints && !this.hasEnded) await this.onReady(endpoints);
-      this.unblockOutput();
-      return await this.onEnd(await served.ended);
-    } finally {
-      await this.control?.close();
-      await served.stop();
-    }
-  }
-
-  private async onReady(endpoints: Endpoints): Promise<void> {
-    const { loaded, flags, served } = this;
-    const { scenario, registry, seed } = loaded;
-
-    if (flags.control !== false) {
-      this.control = await startControlServer({
-        served,
-        endpoints: endpoints.clients,
-        registry,
-        cluster: scenario.cluster,
-        port: flags.control ?? 0,
-        token: flags.token,
-        hasEnded: () => this.hasEnded,
-      });
-    }
-
-    const { web, certificates } = served;
-    const { token, record: recording } = flags;
-    const control = this.control?.url;
-    const { disabledInvariants } = this;
-    const info = {
-      scenario,
-      seed,
-      endpoints,
-      web,
-      certificates,
-      control,
-      token,
-      recording,
-      disabledInvariants,
-    };
-
-    const { style } = this.page;
-    const notes = warningNotes(loaded.warnings, loaded.loaded).notes.map((note) =>
-      formatNote(note, style),
-    );
-    this.printedWebPorts = web.length;
-    if (flags.json) process.stdout.write(formatReadyJson(info));
-    else this.page.print([...formatServeInfo(info, style), ...this.mask.inData(notes)]);
-  }
-
-  /** Prints the web ports that have opened since the last call. */
-  private printNewWebPorts(): void {
-    const { web } = this.served;
-    const rows = web
-      .slice(this.printedWebPorts)
-      .map((endpoint) => formatWebRow(endpoint).join('   '));
-    if (!this.flags.json) this.page.print(rows);
-    this.printedWebPorts = web.length;
-  }
-
-  private onStep(step: StepResult): void {
-    if (this.flags.json || step.setup) return;
-    const { page, format } = this;
-    this.printed = this.printed.then(async () =>
-      page.print(await formatServedStep(this.mask.inData(step), format)),
-    );
-  }
-
-  private onTimelinePassed(result: ScenarioResult | undefined): void {
-    const { page, flags } = this;
-    if (flags.timeline === undefined) return;
-    this.isVerdictPrinted = true;
-    this.printed = this.printed.then(() => {
-      const passed = result ? this.mask.inData(result) : NOT_STRICT;
-      if (flags.json) process.stdout.write(formatVerdictJson(passed));
-      else page.print([page.style.dim(formatTimelinePassed(passed))]);
-    });
-  }
-
-  private async onEnd(result: ScenarioResult): Promise<number> {
-    await this.printed;
-    const readFile = fileReader(this.loaded.sources, this.mask);
-    const reported = this.mask.inData(this.withReplay(result));
-    const lines = await formatServeResult(reported, { ...this.format, readFile });
-    if (this.flags.json) this.printEndAsJson(reported, lines);
-    else this.page.print([...this.lateVerdictLines(reported), ...lines]);
-    return result.failure?.exit ?? 0;
-  }
-
-  /** A timeline that is stopped during its final `wait` gets its verdict only now. */
-  private lateVerdictLines(result: ScenarioResult): string[] {
-    const isDue = this.flags.timeline !== undefined && result.passed && !this.isVerdictPrinted;
-    return isDue ? [this.page.style.dim(formatStoppedTimelinePassed(result))] : [];
-  }
-
-  /** Keeps stdout to lines of JSON, and sends the report of a failure to stderr. */
-  private printEndAsJson(result: ScenarioResult, report: readonly string[]): void {
-    if (result.failure) process.stderr.write(`${report.join('\n')}\n`);
-    const hasVerdict = !result.interrupted && result.failure?.kind !== 'undecided';
-    if (this.flags.timeline !== undefined && hasVerdict && !this.isVerdictPrinted)
-      process.stdout.write(formatVerdictJson(result));
-  }
-
-  /** Points a failure's replay command at the recording, since only the recording has the external clients' actions. */
-  private withReplay(result: ScenarioResult): ScenarioResult {
-    const { failure } = result;
-    const { record } = this.flags;
-    if (!failure || record === undefined) return result;
-    return { ...result, failure: { ...failure, replay: `npx quorate run --replay ${record}` } };
-  }
+  await inputsOfRealRuns({ scenarios: [scenario] });
+  const { checkIsolationOfRuns } = await import('../../check-isolation.ts');
+  const obstacles = await checkIsolationOfRuns([scenario]);
+  return obstacles.length > 0 ? obstacles : prepareImages([scenario.cluster], signal);
 }

@@ -1,12 +1,20 @@
 /** `quorate serve`: runs a cluster in real time for real clients. */
 
 import { readSeed } from '../../../features/config/values.ts';
-import { paramOption, SEED_HELP, tokenOption } from '../../flags/selection-flags.ts';
-import { readExecutor, readPort, readPortMap, readPorts } from '../../flags/values.ts';
+import { allowCommandsOption } from '../../flags/allow-commands.ts';
+import {
+  keepLogsOption,
+  paramOption,
+  SEED_HELP,
+  tokenOption,
+} from '../../flags/selection-flags.ts';
+import { readExecutor, readForward, readPort, readPortMap, readPorts } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `
 Examples:
+  $ quorate serve compose.yaml --allow-commands -- pytest
+      start the services, run your tests against them, and remove everything
   $ quorate serve quorate/zookeeper
   $ quorate serve cluster.yaml --port 2181
       serve m1 on port 2181, m2 on 2182, and so on
@@ -25,9 +33,12 @@ Examples:
       open a shell from another terminal
 
 All ports are on 127.0.0.1, so only programs on this machine can connect. The
-cluster runs until Ctrl-C or SIGTERM, even after the timeline ends.
+cluster runs until Ctrl-C or SIGTERM, or until your command exits.
 
-Exit status:
+The command gets QUORATE_CONTROL, the address for steps, and a variable such as
+QUORATE_ADDRESS_DB_5432 for each published port.
+
+Exit status: that of your command, unless it is 0, or else
   0  stopped without a failure
   1  a check or an invariant failed (FAIL), or a claim was not proved (UNKNOWN)
   2  invalid input, or a port is in use
@@ -41,8 +52,10 @@ export const addServe: AddCommand = (program, lazy) =>
     .description('run a cluster in real time for real clients')
     .argument(
       '<file>',
-      'a cluster, or a scenario that defines the cluster, the start stage and names',
+      'a cluster, a Compose file, or a scenario that defines the cluster, the start stage and names',
     )
+    .argument('[command...]', 'after `--`: a program to run once the cluster is ready')
+    .addOption(allowCommandsOption())
     .option('--timeline <file>', 'run the timeline of this scenario in real time')
     .option('--start <stage>', 'the start stage, as in `start:` (default: running)')
     .option('--seed <n>', SEED_HELP, readSeed)
@@ -61,8 +74,8 @@ export const addServe: AddCommand = (program, lazy) =>
     )
     .option(
       '--forward <host:port[=port]>',
-      'forward a local port (default: the same number) to any port of a host; can be repeated',
-      readPortMap,
+      'forward a local port (default: the same number) to any port of a host; `53/udp` names a UDP port, and 0 any free one; can be repeated',
+      readForward,
     )
     .option(
       '--web',
@@ -87,6 +100,8 @@ export const addServe: AddCommand = (program, lazy) =>
         'be repeated',
       readPortMap,
     )
+    .option('--save <file>', 'at the end, save the steps that were sent as a scenario')
+    .addOption(keepLogsOption())
     .option('--record <file>', 'record all external input for `run --replay`')
     .option(
       '--json',

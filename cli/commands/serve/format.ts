@@ -1,9 +1,10 @@
 /** The output of `quorate serve`: client addresses, each step as it ends, and the result. */
 
-import { groupBy } from '../../../core/base/util/lists.ts';
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import {
   addressesByHost,
   connectString,
@@ -16,12 +17,22 @@ import { addressesByHostPort } from '../../../features/serve/forwarding.ts';
 import type { DisabledInvariant } from '../../../features/serve/neighbour-invariants.ts';
 import type { ServedTls } from '../../../features/serve/tls/served-tls.ts';
 import { drawFailure, prepareReportWidths } from '../../../report/failure/failure.ts';
-import { formatLeniency, formatRunFacts } from '../../../report/outcome.ts';
+import {
+  formatLeniency,
+  formatNoteLine,
+  formatRunFacts,
+  shownNotes,
+  toNoteLine,
+} from '../../../report/outcome.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
+import { sanitizeLine } from '../../../report/text/clean.ts';
 import { fitLines } from '../../../report/text/fit.ts';
-import type { Style } from '../../../report/text/style.ts';
+import { formatNote, type Style } from '../../../report/text/style.ts';
+import { pluralize } from '../../../report/text/units.ts';
 import { formatTable, prepareWidths } from '../../../report/text/width.ts';
 import { transcript } from '../../../report/transcript.ts';
+
+const MAX_SENT_FAILURES = 5;
 
 export interface ServeInfo {
   readonly scenario: ScenarioModel;
@@ -61,7 +72,7 @@ export function formatReadyJson(info: ServeInfo): string {
 }
 
 type TimelineVerdict = Pick<ScenarioReport, 'passed' | 'vacuous' | 'waived' | 'isStrict'> &
-  Partial<Pick<ScenarioReport, 'failure'>>;
+  Partial<Pick<ScenarioReport, 'failure' | 'realProcesses'>>;
 
 export function formatVerdictJson({ passed, failure, waived, isStrict }: TimelineVerdict): string {
   const line = {
@@ -77,6 +88,7 @@ export function formatVerdictJson({ passed, failure, waived, isStrict }: Timelin
 
 export function formatStoppedTimelinePassed(verdict: TimelineVerdict): string {
   const passed = ['passed', ...formatLeniency([verdict])].join(', ');
+  if (verdict.realProcesses) return `The timeline has ${passed}.`;
   return `The timeline was stopped with only waiting left, and has ${passed}.`;
 }
 
@@ -91,10 +103,13 @@ export function formatServeInfo(info: ServeInfo, style: Style): string[] {
   const facts = [scenario.start, ...timeline, `seed ${seed}`].join('   ');
 
   const tokenNote = token === undefined ? '' : style.dim('   with the token');
+  const noRecording = style.dim('none; --record <file> keeps what clients send');
   const rows = [
     ...connectionRows(info),
     ['control', control === undefined ? style.dim('none') : control + tokenNote],
-    ['recording', recording ?? style.dim('none; --record <file> keeps what clients send')],
+    ...(commandPrograms(scenario.cluster).length > 0
+      ? []
+      : [['recording', recording ?? noRecording]]),
   ];
 
   return [
@@ -151,11 +166,33 @@ export async function formatServedStep(step: StepResult, format: TextFormat): Pr
   return fitLines(transcript({ start: '', steps: [step] }, format), format.columns);
 }
 
+/** An HTTP client often shows only the status of a step that has not passed. */
+export function formatSentFailures(failures: readonly [string, number][], style: Style): string[] {
+  const lines = failures
+    .slice(0, MAX_SENT_FAILURES)
+    .map(([why, count]) => `${pluralize(count, 'step')} of the command did not pass: ${why}`);
+  const more = failures.length - lines.length;
+  return compact([...lines, more > 0 && `and ${pluralize(more, 'other')}`]).map((line) =>
+    formatNote(sanitizeLine(line), style),
+  );
+}
+
+/** @param isBrief leaves out the facts of a run without a failure */
 export async function formatServeResult(
   result: ScenarioResult,
   format: TextFormat & { readonly readFile: (file: string) => string | undefined },
+  { isBrief = false } = {},
 ): Promise<string[]> {
-  await prepareReportWidths(result, format.readFile);
-  const drawn = result.failure ? ['', ...drawFailure(result, format), ''] : [];
-  return fitLines([...drawn, format.style.dim(formatRunFacts(result).join('   '))], format.columns);
+  const { style, readFile, columns } = format;
+  const { realProcesses, failure } = result;
+  await prepareReportWidths(result, readFile);
+
+  const notes = realProcesses ? shownNotes(result).map(toNoteLine) : [];
+  const lines = [
+    ...notes.map((note) => formatNoteLine(note, style)),
+    ...(failure ? ['', ...drawFailure(result, format), ''] : []),
+    ...(realProcesses?.logs ? [style.dim(`The logs are in ${realProcesses.logs}.`)] : []),
+    ...(isBrief && !failure ? [] : [style.dim(formatRunFacts(result).join('   '))]),
+  ];
+  return fitLines(lines, columns);
 }

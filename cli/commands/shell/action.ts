@@ -6,6 +6,7 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { promptAfterFailure } from '../../../features/interactive/shell/after-failure.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
@@ -23,21 +24,12 @@ import { drawFailure } from '../../../report/failure/failure.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { formatTimestamp, pluralize } from '../../../report/text/units.ts';
-import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { toReportedError } from '../../output/errors.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { openShellIO } from '../../terminal/terminal-io.ts';
 import { troublesWithExercises } from '../troubles/log-lines.ts';
-
-export interface ShellFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
-  readonly config?: string | boolean;
-  readonly start?: string;
-  readonly executor: 'threads' | 'inline';
-  /** The control URL of a running `quorate serve` to attach to. */
-  readonly attach?: string;
-  readonly token?: string;
-}
+import type { ShellFlags } from './flags.ts';
 
 export async function shellCommand(path: string, flags: ShellFlags): Promise<number> {
   const page = new CommandOutput(flags.color);
@@ -51,6 +43,10 @@ export async function shellCommand(path: string, flags: ShellFlags): Promise<num
     const options = { ...choices, flag: '`quorate shell`', params, software, uptime };
     const { scenario, files, file, source } = await loadBaseScenario(path, options);
     if (!scenario) return await page.rejectFiles(files);
+    if (commandPrograms(scenario.cluster).length > 0) {
+      interruption.close();
+      return await (await import('./attach.ts')).shellOnMembers(path, flags);
+    }
 
     const registry = files.registries.get(scenario.cluster)!;
     const session = new Session(scenario, registry, { file, source, choices }, page.style);

@@ -1,16 +1,19 @@
-/** `quorate shell`: opens an interactive shell on a cluster in virtual time. */
+/** `quorate shell`: opens an interactive shell on a cluster. */
 
 import type { Command } from 'commander';
 import { readSeed } from '../../../features/config/values.ts';
+import { allowCommandsOption } from '../../flags/allow-commands.ts';
 import { SEED_HELP, tokenOption } from '../../flags/selection-flags.ts';
 import { readExecutor, readParam } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { ShellFlags } from './action.ts';
+import type { ShellFlags } from './flags.ts';
 
 const EXAMPLES = `
 Examples:
   $ quorate shell quorate/zookeeper
   $ quorate shell quorate/zookeeper --start bare --seed 7
+  $ quorate shell compose.yaml --allow-commands
+      start real services; \`:exec db psql\` and \`:logs db\` look inside
   $ quorate shell cluster.yaml < commands.txt
       read commands from a file, one per line
   $ quorate shell --attach http://127.0.0.1:40123
@@ -19,7 +22,7 @@ Examples:
 Each line runs in the current host's shell. Commands that start with a colon
 control the simulation: \`:m2\` (switch hosts), \`:kill leader QuorumPeerMain\`,
 \`:cut m1 from rest\`, \`:wait 5s\`, \`:roles\`, \`:why\`, \`:save lab.yaml\`. \`:help\`
-lists them all. Virtual time stops while you type.
+lists them all. Without real services, time stops while you type.
 `;
 
 async function shell(
@@ -43,7 +46,7 @@ async function shell(
 export const addShell: AddCommand = (program, lazy) =>
   program
     .command('shell')
-    .description('open an interactive shell on a simulated cluster')
+    .description('open an interactive shell on a cluster')
     .argument(
       '[file]',
       'a cluster, or a scenario that defines the cluster, the start stage and names',
@@ -52,6 +55,7 @@ export const addShell: AddCommand = (program, lazy) =>
     .option('--seed <n>', SEED_HELP, readSeed)
     .option('--param <name=value>', 'set a scenario parameter; can be repeated', readParam)
     .option('--executor <kind>', 'threads (one per host) or inline', readExecutor, 'inline')
+    .addOption(allowCommandsOption())
     .option('--attach <url>', 'connect to a served cluster by its control address')
     .addOption(tokenOption('the token for the control endpoint'))
     .addHelpText('after', EXAMPLES)

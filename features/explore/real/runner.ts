@@ -85,7 +85,7 @@ export class RealTrialRunner extends TrialRunner {
     const output = await this.runInThread(scenario, {
       ...options,
       collect,
-      runner: commandsRunner(parent, this.mask, optionalSteps),
+      runner: commandsRunner(this.mask, { keepLogs: parent, optionalSteps }),
     });
     const doubt = doubtAbout(output.result, readLoad());
     if (doubt) this.forget(output);

@@ -10,7 +10,7 @@ import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts
 import type { Style } from '../../../report/text/style.ts';
 import { formatTimestamp } from '../../../report/text/units.ts';
 import type { ShellState } from '../../live/control/routes.ts';
-import type { ColonContext, ShellAction } from './colon-command.ts';
+import type { ColonContext, MemberCommands, ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { colonCandidates } from './completion.ts';
@@ -25,6 +25,7 @@ import {
   unusedName,
 } from './location.ts';
 import { InputError, type TypedStepData } from './plain-step.ts';
+import { writeScenario } from './save.ts';
 import type { ShellIO } from './shell-io.ts';
 import { acceptingAnyExit } from './typed-step.ts';
 
@@ -33,6 +34,7 @@ export interface AttachedOptions {
   readonly style: Style;
   readonly control: ControlClient;
   readonly state: ShellState;
+  readonly members: MemberCommands;
 }
 
 const REAL_TIME_REASON = 'a served cluster runs in real time';
@@ -75,7 +77,7 @@ export class AttachedSession {
 
   /** Handles Ctrl-C during a step, by no longer waiting for the step. */
   interrupt(): void {
-    this.stopWaiting();
+    if (!this.options.members.interrupt()) this.stopWaiting();
   }
 
   /** Completes only colon commands, since the hosts' state changes while the user types. */
@@ -84,8 +86,8 @@ export class AttachedSession {
   }
 
   context(): ColonContext {
-    const { hosts, words } = this.options.state;
-    return { hosts, words, place: this.place, steps: this.steps, inFile: false };
+    const { hosts, words, hasMembers } = this.options.state;
+    return { hosts, words, hasMembers, place: this.place, steps: this.steps, inFile: false };
   }
 
   private async execute(action: ShellAction): Promise<void> {
@@ -100,6 +102,18 @@ export class AttachedSession {
         if (!answer) throw commandUnavailableError(action.request.kind, REAL_TIME_REASON);
         return io.print(...formatRunEvent(answer, style));
       }
+      case 'logs':
+      case 'exec': {
+        const exit = await this.options.members.run(action, this.seat.host);
+        return io.print(...formatRunEvent({ kind: 'done', exit }, style));
+      }
+      case 'save':
+        writeScenario(
+          action.path,
+          action.overwrite,
+          await this.options.control.scenario(action.path),
+        );
+        return io.print(style.dim(`all steps that the cluster was sent are in ${action.path}`));
       case 'clear':
         return io.clear();
       case 'login':
@@ -119,7 +133,7 @@ export class AttachedSession {
         this.seat = locationInTerminal(action.name, this.seat, this.place);
         return;
       case 'help':
-        return io.print(...formatHelp(false, style, ['calls', 'undo', 'save', 'save!']));
+        return io.print(...formatHelp(this.context(), style, ['calls', 'undo']));
       case 'time':
         return io.print(
           `${formatTimestamp(this.place.timeMs)} s have passed since the cluster was started`,

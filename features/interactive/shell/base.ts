@@ -24,6 +24,10 @@ const HEADER_KEYS = ['params', 'cluster', 'start', 'uptime', 'seed', 'without', 
 export interface BaseOverrides {
   readonly start: string | undefined;
   readonly seed: number | undefined;
+  /** A host without roles that the session has, although its cluster file does not. */
+  readonly addedHost?: string | undefined;
+  /** Whether the source is a text without a file, to which a scenario could refer. */
+  readonly isInline?: boolean;
 }
 
 /** A scenario without steps, with paths relative to `file`. */
@@ -43,15 +47,17 @@ export function formatScenarioHeader(
   return formatHeader(header, saved.name);
 }
 
-function buildHeader(file: string, source: string, { start, seed }: BaseOverrides): YAMLMap {
+function buildHeader(file: string, source: string, overrides: BaseOverrides): YAMLMap {
+  const { start, seed, addedHost, isInline } = overrides;
   const document = parseDocument(source);
   const map = document.contents as unknown as YAMLMap;
   const isScenario = map.has('timeline') || map.has('cluster');
   const header = new Document({}).contents as unknown as YAMLMap;
   const pairs = isScenario ? (map.items as Pair<Scalar, Node>[]) : [];
   header.items = pairs.filter((pair) => indexInHeader(pair) >= 0);
-  if (!isScenario)
-    header.set('cluster', new Scalar(isClusterName(file) ? file : `./${basename(file)}`));
+  const reference = new Scalar(isClusterName(file) ? file : `./${basename(file)}`);
+  if (!isScenario) header.set('cluster', isInline ? map : reference);
+  if (addedHost !== undefined) addHost(header, addedHost, document);
   if (start !== undefined) header.set('start', start);
   if (start !== undefined && STAGES_BEFORE_RUNNING.includes(start)) header.delete('uptime');
 
@@ -62,6 +68,17 @@ function buildHeader(file: string, source: string, { start, seed }: BaseOverride
 
   header.items.sort((a, b) => indexInHeader(a) - indexInHeader(b));
   return header;
+}
+
+function addHost(header: YAMLMap, name: string, document: Document): void {
+  const written = header.get('cluster', true);
+  const cluster = (isMap(written) ? written : document.createNode({ extends: written })) as YAMLMap;
+  const hosts: unknown = cluster.get('hosts', true) ?? document.createNode([], { flow: true });
+
+  if (isSeq(hosts)) hosts.add(name);
+  else if (isMap(hosts)) hosts.set(name, document.createNode({}));
+  cluster.set('hosts', hosts);
+  header.set('cluster', cluster);
 }
 
 function indexInHeader({ key }: { readonly key: unknown }): number {
@@ -85,6 +102,8 @@ function rebasePaths(header: YAMLMap, from: string, to: string, files?: Files): 
   if (!isMap(cluster)) return;
 
   rebasePath(cluster.get('source', true), from, to);
+  const compose = cluster.get('compose', true) as unknown;
+  for (const path of isSeq(compose) ? compose.items : [compose]) rebasePath(path, from, to);
   const plugins = cluster.get('plugins', true) as unknown;
   for (const plugin of isSeq(plugins) ? plugins.items : []) {
     if (isScalar(plugin) && isPath(String(plugin.value))) rebasePath(plugin, from, to);

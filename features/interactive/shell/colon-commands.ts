@@ -3,18 +3,20 @@
 import { msg, type Text } from '../../../core/base/errors/message.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { findHostByName, nearest } from '../../../core/plugin/values/names.ts';
-import { formatList } from '../../../core/plugin/values/problem.ts';
 import { parseBuiltin } from './builtins.ts';
 import { CALLS_COMMAND } from './colon-calls.ts';
 import {
   type ColonCommand,
   type ColonContext,
   commandUnavailableError,
+  isAvailable,
+  resolveHost,
   type ShellAction,
   throwUsage,
   unknownWordError,
 } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
+import { MEMBER_COMMANDS } from './colon-members.ts';
 import { findTerminalState, lineToStep, type ShellLocation } from './location.ts';
 import { parsePlainYaml, readPlainMap, takeModifiers } from './plain-step.ts';
 import type { ShellInput, ShellIO } from './shell-io.ts';
@@ -154,6 +156,7 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     },
   },
   CALLS_COMMAND,
+  ...MEMBER_COMMANDS,
   commandWithoutArguments('time', msg`[help-time] Show the virtual time`),
   commandWithoutArguments('steps', msg`[help-steps] Show the current position in the file`, {
     inFile: true,
@@ -215,13 +218,15 @@ export function parseColonCommand(line: string, context: ColonContext): ShellAct
   const [, word = '', argument = ''] = /^:\s*(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
   if (context.hosts.includes(word) && argument === '') return { kind: 'host', host: word };
 
-  const available = COLON_COMMANDS.filter(({ inFile }) => !inFile || context.inFile);
+  const available = COLON_COMMANDS.filter((command) => isAvailable(command, context));
   const command = available.find(({ name }) => name === word);
   if (command?.needs && argument === '') throwUsage(command, command.needs);
   if (command) return command.read(argument.trim(), context);
 
   const host = findHostByName(word, context.hosts);
   if (host !== undefined && argument === '') return { kind: 'host', host };
+  if (MEMBER_COMMANDS.some(({ name }) => name === word))
+    throw commandUnavailableError(word, msg`[no-real-members] the cluster has no real members`);
   if (COLON_COMMANDS.some(({ name }) => name === word)) {
     if (context.isExercise) throw new QuorateError('exercise/not-allowed', { word: `:${word}` });
     throw commandUnavailableError(word, msg`[no-file-running] no scenario file is running`);
@@ -230,11 +235,4 @@ export function parseColonCommand(line: string, context: ColonContext): ShellAct
   const suggestion = nearest(word, [...available.map(({ name }) => name), ...context.hosts]);
   const hint = suggestion && msg`[shell-did-you-mean] did you mean \`:${suggestion}\`?`;
   throw unknownWordError('shell/unknown-command', { word }, hint);
-}
-
-function resolveHost(name: string, { hosts }: ColonContext): string {
-  const host = findHostByName(name, hosts);
-  if (host !== undefined) return host;
-  const hint = msg`[hosts] the hosts are ${formatList(hosts)}`;
-  throw unknownWordError('language/unknown-host', { text: name }, hint);
 }

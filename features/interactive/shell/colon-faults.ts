@@ -36,10 +36,11 @@ function processFault(name: string, about: Text): ColonCommand {
         context.place.names.some(([bound, kind]) => bound === first && kind === 'selector');
       if (!isHost) return faultAction({ fault: name, process: words, ...modifiers }, context);
 
-      if (laterWords.length === 0)
+      if (laterWords.length === 0 && !context.hasMembers)
         throwUsage(this, msg`[needs-process] needs a process of \`${first}\``);
-      const process = laterWords.join(' ');
-      return faultAction({ fault: name, process, host: first, ...modifiers }, context);
+      const process = laterWords.join(' ') || 'each member';
+      const host = (context.hasMembers && findHostByName(first, context.hosts)) || first;
+      return faultAction({ fault: name, process, host, ...modifiers }, context);
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Tab completion: colon commands and their hosts, roles, states, faults and names. */
 
 import { CALL_OUTCOMES } from '../../../core/trace/calls/filter.ts';
-import type { ColonContext } from './colon-command.ts';
+import { type ColonContext, isAvailable } from './colon-command.ts';
 import { COLON_COMMANDS } from './colon-commands.ts';
 
 const PROCESS_COMMANDS = ['kill', 'stop', 'pause'];
@@ -14,8 +14,9 @@ export function colonCandidates(line: string, context: ColonContext): readonly s
   return candidates.map((word) => `${word} `);
 }
 
-function firstWords({ hosts, inFile }: ColonContext): string[] {
-  const commands = COLON_COMMANDS.filter((command) => inFile || !command.inFile);
+function firstWords(context: ColonContext): string[] {
+  const { hosts } = context;
+  const commands = COLON_COMMANDS.filter((command) => isAvailable(command, context));
   return [...commands.map(({ name }) => `:${name}`), ...hosts.map((host) => `:${host}`)];
 }
 
@@ -29,6 +30,7 @@ function argumentCandidates(line: string, context: ColonContext): string[] {
   if (HOST_COMMANDS.includes(command)) return [...hosts, ...bound, ...roles, 'from', 'rest', 'for'];
   if (command === 'calls')
     return [...hosts, ...Object.keys(words.roles), 'failed', ...CALL_OUTCOMES];
+  if (command === 'logs' || command === 'exec') return [...hosts];
   if (command === 'heal') return ['all', 'daemons', 'everything', ...place.lasting];
   if (command === 'wait') return [...place.lasting, ...words.events];
   if (command === 'fault') {

@@ -1,6 +1,8 @@
 /** The HTTP client for the control endpoint of `quorate serve`, used by `quorate shell --attach`. */
 
+import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
+import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
@@ -11,7 +13,9 @@ import type {
   InteractiveRequest,
 } from '../../../core/runner/modes/interactive-client.ts';
 import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
+import type { LogPage, MemberAccess } from '../../live/control/live-members.ts';
 import type { ShellState } from '../../live/control/routes.ts';
+import type { Execution } from '../../machine/keeper/network-protocol.ts';
 import { InputError, TYPED_FILE_NAME, type TypedStepData } from './plain-step.ts';
 
 interface ErrorResponse {
@@ -24,7 +28,12 @@ type QueryAnswer = Extract<InteractiveEvent, { kind: 'roles' | 'why' | 'trace' }
 const STATUS_PASSED = 200;
 const STATUS_STEP_FAILED = 422;
 
-export class ControlClient {
+interface Reply {
+  readonly headers: IncomingMessage['headers'];
+  readonly body: string;
+}
+
+export class ControlClient implements MemberAccess {
   readonly url: string;
   readonly #headers: Readonly<Record<string, string>>;
 
@@ -66,32 +75,63 @@ export class ControlClient {
     return this.#call('/step', JSON.stringify(step));
   }
 
+  async log(host: string, from: number): Promise<LogPage> {
+    const { headers, body } = await this.#send(
+      `/log?${new URLSearchParams({ host, from: `${from}` })}`,
+    );
+    return { lines: body.split('\n').slice(0, -1), next: Number(headers['quorate-next']) };
+  }
+
+  async execute(host: string, execution: Execution): Promise<number> {
+    const path = `/exec?${new URLSearchParams({ host })}`;
+    return (await this.#call<{ exit: number }>(path, JSON.stringify(execution))).exit;
+  }
+
+  /** The steps that all clients have sent, as a scenario that is to be saved at this path. */
+  async scenario(path: string): Promise<string> {
+    return (await this.#send(`/scenario?${new URLSearchParams({ path: resolve(path) })}`)).body;
+  }
+
   async #call<T>(path: string, body?: string): Promise<T> {
-    const { status, answer } = await this.#fetchJson(path, body);
-    if (status === STATUS_PASSED || status === STATUS_STEP_FAILED) return answer as T;
-    const { error, problems } = answer as ErrorResponse;
+    return this.#parse((await this.#send(path, body)).body);
+  }
+
+  /**
+   * Avoids `fetch`, which times out after 5 minutes and blocks some ports.
+   * @throws QuorateError serve/not-reached, serve/refused; InputError
+   */
+  async #send(path: string, sent?: string): Promise<Reply> {
+    const method = sent === undefined ? 'GET' : 'POST';
+    const headers = { ...this.#headers, ...(sent && { 'content-type': 'application/json' }) };
+    let response: IncomingMessage;
+    let body: string;
+    try {
+      const outgoing = request(this.url + path, { method, headers, agent: false }).end(sent);
+      [response] = await once(outgoing, 'response');
+      body = await text(response);
+    } catch (error) {
+      throw this.#notReached(error);
+    }
+
+    if ([STATUS_PASSED, STATUS_STEP_FAILED].includes(response.statusCode!))
+      return { headers: response.headers, body };
+
+    const { error, problems } = this.#parse<ErrorResponse>(body);
     if (problems)
       throw new InputError(problems.map((problem) => ({ ...problem, at: NO_POSITION })));
     throw new QuorateError('serve/refused', { why: error.message, hint: error.hint });
   }
 
-  /**
-   * Sends a request and parses the JSON reply. Avoids `fetch`, which times out after 5 minutes and blocks some ports.
-   * @throws QuorateError serve/not-reached, also if the response is not JSON
-   */
-  async #fetchJson(path: string, body?: string): Promise<{ status?: number; answer: unknown }> {
-    const method = body === undefined ? 'GET' : 'POST';
-    const headers = { ...this.#headers, ...(body && { 'content-type': 'application/json' }) };
+  #parse<T>(body: string): T {
     try {
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        request(this.url + path, { method, headers, agent: false }, resolve)
-          .on('error', reject)
-          .end(body);
-      });
-      return { status: response.statusCode, answer: JSON.parse(await text(response)) };
+      return JSON.parse(body);
     } catch (error) {
-      throw new QuorateError('serve/not-reached', { url: this.url, why: describeError(error) });
+      throw this.#notReached(error);
     }
+  }
+
+  #notReached(error: unknown): QuorateError {
+    return new QuorateError('serve/not-reached', { url: this.url, why: describeError(error) });
   }
 }
 

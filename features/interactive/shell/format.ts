@@ -20,6 +20,7 @@ import { formatCauses } from '../../../report/failure/causes.ts';
 import { type Style, styled } from '../../../report/text/style.ts';
 import { displayWidth, padEnd } from '../../../report/text/width.ts';
 import { formatRecentCalls } from './colon-calls.ts';
+import { type ColonContext, isAvailable } from './colon-command.ts';
 import { COLON_COMMANDS } from './colon-commands.ts';
 import type { InputError } from './plain-step.ts';
 
@@ -83,9 +84,13 @@ function formatRoles(hosts: readonly HostState[], style: Style): Text[] {
   });
 }
 
-export function formatHelp(inFile: boolean, style: Style, without: readonly string[] = []): Text[] {
+export function formatHelp(
+  context: Pick<ColonContext, 'inFile' | 'hasMembers'>,
+  style: Style,
+  without: readonly string[] = [],
+): Text[] {
   const commands = COLON_COMMANDS.filter(
-    (command) => (inFile || !command.inFile) && !without.includes(command.name),
+    (command) => isAvailable(command, context) && !without.includes(command.name),
   );
   const width = Math.max(...commands.map(({ usage }) => usage.length));
   return [

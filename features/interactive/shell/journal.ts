@@ -63,6 +63,12 @@ export class Journal {
     this.stop();
   }
 
+  /** Forgets the last request, although the run keeps its effects. */
+  dropLast(): void {
+    this.entries.pop();
+    this.cursor = this.entries.length;
+  }
+
   stop(): void {
     this.abort.abort();
   }

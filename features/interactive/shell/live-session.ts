@@ -8,6 +8,8 @@
  * The run calls `ask` whenever it stops, and `notify` for its output. The journal records each request that advances
  * the run. An undo drops the last one and aborts the run; `run` then starts a new one, which `ask` answers from the
  * journal until it has caught up. `place` is where the run has stopped, and `seat` is the user's host and terminal.
+ *
+ * Real members can be neither suspended nor replayed. With them, time passes at the prompt, and nothing is undone.
  */
 
 import { messageAt, msg, type Text } from '../../../core/base/errors/message.ts';
@@ -48,6 +50,7 @@ import type { ShellInput, ShellIO } from './shell-io.ts';
 import { hasExpectedOutcome, parseTypedStep } from './typed-step.ts';
 
 const LEAVE: InteractiveRequest = { kind: 'leave' };
+const NO_UNDO_REASON = 'real processes cannot go back in time';
 const COLON_COMMAND = /^\s*[:：]/;
 
 export class LiveSession implements InteractiveClient {
@@ -121,8 +124,9 @@ export class LiveSession implements InteractiveClient {
 
   /** Handles Ctrl-C during a run: undoes the current typed step, or else stops the scenario. */
   interrupt(): void {
-    if (!this.isLive) return;
-    if (!this.journal.last) return this.journal.stop();
+    const { members } = this.options;
+    if (!this.isLive || members?.interrupt()) return;
+    if (!this.journal.last || members) return this.journal.stop();
     const text = msg`[step-undone] undone: the cluster is as it was before that line`;
     this.io.print(styled(this.options.style.dim, text));
     this.journal.undo();
@@ -255,7 +259,7 @@ export class LiveSession implements InteractiveClient {
 
   /** Collects the hosts, names and steps that colon commands and completion can refer to. */
   context(place = this.place!): ColonContext {
-    const { scenario, registry, exercise } = this.options;
+    const { scenario, registry, exercise, members } = this.options;
     return {
       hosts: scenario.cluster.hosts.map(({ name }) => name),
       place,
@@ -263,6 +267,7 @@ export class LiveSession implements InteractiveClient {
       steps: this.plainSteps,
       inFile: place.why !== 'end' && !exercise,
       isExercise: exercise !== undefined,
+      hasMembers: members !== undefined,
     };
   }
 
@@ -282,7 +287,14 @@ export class LiveSession implements InteractiveClient {
       case 'check':
         this.io.print(...(await this.options.exercise!.check(this.plainSteps)));
         return undefined;
+      case 'logs':
+      case 'exec': {
+        const exit = await this.options.members!.run(action, this.position.seat.host);
+        this.io.print(...formatRunEvent({ kind: 'done', exit }, this.options.style));
+        return undefined;
+      }
       case 'undo':
+        if (this.options.members) throw commandUnavailableError('undo', NO_UNDO_REASON);
         if (this.journal.isEmpty)
           throw commandUnavailableError('undo', msg`[nothing-to-undo] there is no step to undo`);
         this.undoLastStep();
@@ -382,6 +394,7 @@ export class LiveSession implements InteractiveClient {
     const plain = this.journal.last;
     if (why !== 'terminal' || plain?.run === undefined || plain.terminal !== undefined)
       return false;
+    if (this.options.members) return false;
     this.undoLastStep();
     this.submitInOwnTerminal(plain, this.place!);
     return true;
@@ -403,6 +416,7 @@ export class LiveSession implements InteractiveClient {
     this.position.cancelLogin();
     if (!this.journal.last) return;
     if (!this.io.isTerminal) this.exitCode = 1;
-    this.undoLastStep();
+    if (this.options.members) this.journal.dropLast();
+    else this.undoLastStep();
   }
 }

@@ -4,7 +4,8 @@ import { dirname, join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { LoadSettings } from '../../../core/scenario/deciding-settings.ts';
-import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { ClusterModel, ScenarioModel } from '../../../core/scenario/model.ts';
+import { OUTSIDE_HOST } from '../../../core/scenario/real-members.ts';
 import { type LoadedFiles, loadProject } from '../../project/load-project.ts';
 import { type BaseOverrides, formatBaseScenario } from './base.ts';
 
@@ -21,6 +22,8 @@ export interface BaseOptions
   readonly cwd?: string;
   /** Used instead of the contents of the file. */
   readonly text?: string | undefined;
+  /** Whether real members get the outside host, which their published ports need. */
+  readonly publishesPorts?: boolean | undefined;
 }
 
 export interface BaseScenario {
@@ -29,9 +32,10 @@ export interface BaseScenario {
   readonly files: LoadedFiles;
   readonly file: string;
   readonly source: string;
+  readonly addedHost?: string | undefined;
 }
 
-/** @throws QuorateError shell/one-scenario */
+/** @throws QuorateError shell/one-scenario, serve/outside-taken */
 export async function loadBaseScenario(file: string, options: BaseOptions): Promise<BaseScenario> {
   const { params, cwd = process.cwd(), text, flag, start, seed, software, uptime } = options;
   const texts = new Map(text === undefined ? [] : [[file, text]]);
@@ -46,7 +50,17 @@ export async function loadBaseScenario(file: string, options: BaseOptions): Prom
   const name = toPosixPath(join(dirname(model.file), UNSAVED));
   texts.set(name, formatBaseScenario(model.file, source, { start, seed }));
 
-  const files = await loadProject([name], { params, cwd, texts, software, uptime });
+  const cluster = 'cluster' in model ? model.cluster : model;
+  const addedHost = options.publishesPorts ? missingOutsideHost(cluster) : undefined;
+  const files = await loadProject([name], { params, cwd, texts, software, uptime, addedHost });
   const [scenario] = files.problems.length > 0 ? [] : files.scenarios;
-  return { scenario, files, file: model.file, source };
+  return { scenario, files, file: model.file, source, addedHost };
+}
+
+function missingOutsideHost({ network, hosts }: ClusterModel): string | undefined {
+  if (!network.isolated) return undefined;
+
+  const existing = hosts.find(({ name }) => name === OUTSIDE_HOST);
+  if (existing?.roles.length) throw new QuorateError('serve/outside-taken', { host: OUTSIDE_HOST });
+  return existing ? undefined : OUTSIDE_HOST;
 }

@@ -4,7 +4,7 @@ import { msg, type Text } from '../../../core/base/errors/message.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
 import type { Style } from '../../../report/text/style.ts';
 import { formatTimestamp } from '../../../report/text/units.ts';
-import type { ShellAction } from './colon-command.ts';
+import type { MemberCommands, ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
 import { formatHelp } from './format.ts';
@@ -24,6 +24,8 @@ export interface LocalCommandOptions {
   readonly exercise?: ExerciseHooks | undefined;
   /** Provides hints for known error messages. Undefined in an exercise, where they would reveal the answer. */
   readonly hints?: TroubleHints | undefined;
+  /** Set if the cluster has real members. Time then passes at the prompt, and no step can be undone. */
+  readonly members?: MemberCommands | undefined;
   /** Describes where in the scenario file the run is paused. */
   readonly describe?: (place: PauseState) => readonly Text[];
   /** Writes the steps to a file and returns a confirmation. @throws QuorateError */
@@ -41,7 +43,7 @@ export function runLocalCommand(
   action: ShellAction,
   place: PauseState,
   steps: readonly TypedStep[],
-  { style, describe, save, io, exercise, hints }: LocalCommandOptions,
+  { style, describe, save, io, exercise, hints, members }: LocalCommandOptions,
 ): readonly Text[] {
   switch (action.kind) {
     case 'save':
@@ -54,9 +56,15 @@ export function runLocalCommand(
       throw commandUnavailableError(action.kind, msg`[not-exercise] this is not an exercise`);
     case 'history':
       return io.history.map((line, at) => `${String(at + 1).padStart(5)}  ${line}`);
-    case 'help':
-      return formatHelp(place.why !== 'end' && !exercise, style, exercise ? NOT_IN_EXERCISES : []);
+    case 'help': {
+      const context = {
+        inFile: place.why !== 'end' && !exercise,
+        hasMembers: members !== undefined,
+      };
+      return formatHelp(context, style, exercise ? NOT_IN_EXERCISES : members ? ['undo'] : []);
+    }
     case 'time':
+      if (members) return [`${formatTimestamp(place.timeMs)} s had passed at the last prompt`];
       return [
         msg`[virtual-time-time] ${formatTimestamp(place.timeMs)} s of virtual time; time stops while you type`,
       ];

@@ -16,7 +16,7 @@ export interface SessionOrigin {
 /** Formats the session as a scenario to be saved at `path`. Makes the scenario's paths relative to that file. */
 export function formatSession(
   path: string,
-  steps: readonly TypedStep[],
+  steps: readonly Pick<TypedStep, 'step'>[],
   origin: SessionOrigin,
   files?: Files,
 ): string {

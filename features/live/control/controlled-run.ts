@@ -6,9 +6,12 @@ import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import { traceLines } from '../../../report/trace-lines.ts';
 import type { WebEndpoint } from '../gateway/endpoints.ts';
 import type { RealTimeClock } from '../real-time-clock.ts';
+import type { MemberAccess } from './live-members.ts';
 
 export interface ControlledRun {
   readonly web: readonly WebEndpoint[];
+  /** Undefined without real processes. */
+  readonly members: MemberAccess | undefined;
   step(step: Step): Promise<StepAnswer>;
   query<N extends keyof Queries>(
     name: N,
@@ -26,6 +29,7 @@ export function createQueries(api: ServedRunApi, scenario: ScenarioModel, clock:
     /** The chain of causes from the last change of a host (default: any) back to a step. */
     why: (host: string | undefined) => inspector.why(host),
     lastEvents: (host: string | undefined, count: number) => inspector.lastEvents(host, count),
+    hasActionsToCome: () => api.hasActionsToCome(),
     /** The state needed to validate a step, and the prompts of the terminals. */
     place(): PauseState {
       const place = api.place();

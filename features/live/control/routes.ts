@@ -5,14 +5,23 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { collectPluginNames, type PluginNames } from '../../../core/plugin/loading/plugin-names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
-import { addressesByHost, type Endpoint, urlsByDaemon } from '../gateway/endpoints.ts';
+import {
+  addressesByHost,
+  addressesByPort,
+  type Endpoints,
+  urlsByDaemon,
+} from '../gateway/endpoints.ts';
 import { readBody } from './body.ts';
+import { readExecution } from './execution-request.ts';
 import { HELP } from './help.ts';
-import { StepQueue, type StepTarget } from './step-queue.ts';
-import { readSentStep } from './step-request.ts';
+import type { LogPage, MemberAccess } from './live-members.ts';
+import { SENT_SCENARIO_FILE, type StepQueue, type StepTarget } from './step-queue.ts';
 
 export interface RouteContext extends StepTarget {
-  readonly endpoints: readonly Endpoint[];
+  readonly steps: StepQueue;
+  readonly endpoints: Endpoints;
+  /** The steps that have passed, as a scenario that is to be saved at this path. */
+  formatScenario(path: string): string;
   readonly hasEnded: () => boolean;
 }
 
@@ -21,12 +30,13 @@ export interface ShellState {
   readonly cluster: string;
   readonly hosts: readonly string[];
   readonly words: PluginNames;
+  readonly hasMembers: boolean;
   readonly place: PauseState;
 }
 
 export interface RouteResponse {
   readonly status: number;
-  readonly type: 'application/json' | 'application/jsonl' | 'text/plain';
+  readonly type: 'application/json' | 'application/jsonl' | 'application/yaml' | 'text/plain';
   readonly body: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -41,20 +51,20 @@ interface Route {
 }
 
 export class ControlRoutes {
-  readonly #stepQueue: StepQueue;
   readonly #routes: Readonly<Record<string, Route>> = {
     '/': { answer: async () => ({ status: 200, type: 'text/plain', body: HELP }) },
     '/step': { method: 'POST', answer: (_, request) => this.#step(request) },
     '/hosts': { answer: () => this.#hosts() },
+    '/log': { query: ['host', 'from'], answer: (query) => this.#log(query) },
+    '/scenario': { query: ['path'], answer: (query) => this.#scenario(query) },
     '/trace': { query: ['from'], answer: (query) => this.#trace(query) },
     '/why': { query: ['host'], answer: (query) => this.#why(query) },
     '/events': { query: ['host', 'count'], answer: (query) => this.#events(query) },
     '/shell': { answer: () => this.#shell() },
+    '/exec': { method: 'POST', query: ['host'], answer: (...call) => this.#execute(...call) },
   };
 
-  constructor(private readonly context: RouteContext) {
-    this.#stepQueue = new StepQueue(context);
-  }
+  constructor(private readonly context: RouteContext) {}
 
   /** @throws QuorateError if the request is invalid */
   async answer(target: string, request: IncomingMessage): Promise<RouteResponse> {
@@ -87,13 +97,13 @@ export class ControlRoutes {
 
   async #step(request: IncomingMessage): Promise<RouteResponse> {
     const body = await readBody(request);
-    const answer = await this.#stepQueue.submit((stepContext) => readSentStep(body, stepContext));
+    const answer = await this.context.steps.submit(body);
     return { ...jsonResponse(answer), status: answer.passed ? 200 : 422 };
   }
 
   async #hosts(): Promise<RouteResponse> {
     const { served, endpoints } = this.context;
-    const addresses = addressesByHost(endpoints);
+    const addresses = addressesByHost(endpoints.clients);
     const hosts = await served.query('hosts');
     const urls = urlsByDaemon(served.web);
     return jsonResponse({
@@ -101,16 +111,37 @@ export class ControlRoutes {
         ...host,
         roles: host.roles.map((role) => ({ ...role, web: urls[role.role]?.[host.host] })),
         address: addresses[host.host],
+        ports: addressesByPort(endpoints.forwards, host.host),
       })),
     });
   }
 
+  async #log(query: URLSearchParams): Promise<RouteResponse> {
+    const host = this.#requireHost(query);
+    const from = integerParameter(query, 'from', 0) ?? 0;
+    return pageResponse('text/plain', await this.#members.log(host, from));
+  }
+
+  async #execute(query: URLSearchParams, request: IncomingMessage): Promise<RouteResponse> {
+    const host = this.#requireHost(query);
+    const execution = readExecution(await readBody(request));
+    return jsonResponse({ exit: await this.#members.execute(host, execution) });
+  }
+
+  get #members(): MemberAccess {
+    const { members } = this.context.served;
+    if (!members) throw new QuorateError('serve/only-simulated');
+    return members;
+  }
+
+  async #scenario(query: URLSearchParams): Promise<RouteResponse> {
+    const body = this.context.formatScenario(query.get('path') || SENT_SCENARIO_FILE);
+    return { status: 200, type: 'application/yaml', body };
+  }
+
   async #trace(query: URLSearchParams): Promise<RouteResponse> {
     const from = integerParameter(query, 'from', 0) ?? 0;
-    const { lines, next } = await this.context.served.query('trace', from);
-    const body = lines.map((line) => `${line}\n`).join('');
-    const headers = { 'Quorate-Next': String(next) };
-    return { status: 200, type: 'application/jsonl', body, headers };
+    return pageResponse('application/jsonl', await this.context.served.query('trace', from));
   }
 
   async #why(query: URLSearchParams): Promise<RouteResponse> {
@@ -124,9 +155,13 @@ export class ControlRoutes {
   }
 
   #hostOf(query: URLSearchParams): string | undefined {
-    const host = query.get('host') ?? undefined;
+    return query.has('host') ? this.#requireHost(query) : undefined;
+  }
+
+  #requireHost(query: URLSearchParams): string {
+    const host = query.get('host') ?? '';
     const names = this.context.cluster.hosts.map(({ name }) => name);
-    if (host === undefined || names.includes(host)) return host;
+    if (names.includes(host)) return host;
     throw badQuery('host', host, `the hosts are ${formatList(names)}`);
   }
 
@@ -136,6 +171,7 @@ export class ControlRoutes {
       cluster: cluster.name,
       hosts: cluster.hosts.map(({ name }) => name),
       words: collectPluginNames(registry),
+      hasMembers: served.members !== undefined,
       place: await served.query('place'),
     };
     return jsonResponse(state);
@@ -147,6 +183,11 @@ function integerParameter(query: URLSearchParams, name: string, min: number): nu
   if (text === null) return undefined;
   if (/^\d{1,15}$/.test(text) && Number(text) >= min) return Number(text);
   throw badQuery(name, text, `use an integer from ${min}`);
+}
+
+function pageResponse(type: RouteResponse['type'], { lines, next }: LogPage): RouteResponse {
+  const body = lines.map((line) => `${line}\n`).join('');
+  return { status: 200, type, body, headers: { 'Quorate-Next': String(next) } };
 }
 
 export function jsonResponse(value: unknown): RouteResponse {

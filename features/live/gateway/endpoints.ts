@@ -1,5 +1,7 @@
 /** The connection points between the simulated network and this machine, as plain data. */
 
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+
 export const MAX_PORT = 65_535;
 
 /** Forwards the local port `at` to `port` of a simulated host. */
@@ -27,6 +29,8 @@ export interface Neighbour {
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
+  /** Set for a published UDP port. */
+  readonly protocol?: 'udp';
   /** The local address, such as `127.0.0.1:40123`. */
   readonly address: string;
 }
@@ -40,7 +44,7 @@ export interface Endpoints {
   readonly clients: readonly Endpoint[];
   /** The endpoints for TLS clients. */
   readonly secure: readonly Endpoint[];
-  /** The ports that the `forward` option has opened. */
+  /** The ports that the `forward` option has opened, and those that a Compose file publishes. */
   readonly forwards: readonly Endpoint[];
   readonly ofHosts: readonly HostEndpoints[];
 }
@@ -68,6 +72,24 @@ export function connectString(endpoints: readonly Endpoint[]): string {
 
 export function addressesByHost(endpoints: readonly Endpoint[]): Readonly<Record<string, string>> {
   return Object.fromEntries(endpoints.map(({ host, address }) => [host, address]));
+}
+
+/** Such as `5432` or `53/udp`. */
+export function portName({ port, protocol }: Endpoint): string {
+  return protocol ? `${port}/${protocol}` : String(port);
+}
+
+/** The local addresses of one host's ports. Undefined if it has none. A port that is published twice has its first. */
+export function addressesByPort(
+  endpoints: readonly Endpoint[],
+  host: string,
+): Readonly<Record<string, string>> | undefined {
+  const own = uniqueBy(
+    endpoints.filter((endpoint) => endpoint.host === host),
+    portName,
+  );
+  if (own.length === 0) return undefined;
+  return Object.fromEntries(own.map((endpoint) => [portName(endpoint), endpoint.address]));
 }
 
 /** Daemon -> host -> URL: `{ NameNode: { m1: 'http://127.0.0.1:40123' } }`. */

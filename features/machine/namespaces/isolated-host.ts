@@ -33,6 +33,8 @@ export interface HostContext {
   readonly projectDirectories: readonly string[];
   /** If so, the keepers stay root of the user namespace. They then change the user for each process. */
   readonly hasContainers: boolean;
+  /** The host whose keeper relays published ports. */
+  readonly relayHost: string | undefined;
   startKeeper(spawner: KeeperSpawner): KeeperLink;
   nextBoot(): number;
   /** A real process has connected to a simulated server of this host. The socket is paused. */
@@ -42,7 +44,7 @@ export interface HostContext {
 export class IsolatedHost {
   readonly name: string;
   readonly names: HostNames;
-  /** Undefined while the host is powered off. */
+  /** Undefined while the host is powered off, unless it relays published ports. */
   keeper: KeeperLink | undefined;
   /**
    * The keeper for the next boot. It starts while the host is off, so that booting holds the clock only to connect it.
@@ -70,9 +72,22 @@ export class IsolatedHost {
     return this.network.plan.address;
   }
 
+  /** Its keeper outlives a power cut. Otherwise the clients of published ports would see their connections close. */
+  private get isRelay(): boolean {
+    return this.name === this.context.relayHost;
+  }
+
   get delayDrops(): number {
     const current = this.keeper && this.hasDelayTunnel ? countDelayDrops(this.keeper.pid) : 0;
     return this.delayDropsOfEarlierBoots + current;
+  }
+
+  /** Whether it has power, and no fault lies on what the other host sends to it. */
+  hearsFreely(other: IsolatedHost): boolean {
+    const { network } = this;
+    return (
+      network.isConnected && !network.inboundRules.some(({ from }) => from.includes(other.name))
+    );
   }
 
   /** Changes of links and routes take effect at the next `apply`. */
@@ -83,6 +98,7 @@ export class IsolatedHost {
       case 'unlink':
         return this.network.removeRule(command.id);
       case 'power':
+        if (this.isRelay) return this.network.setPlugged(command.on);
         return command.on ? this.powerOn() : this.powerOff();
       case 'address':
         return this.changeAddress(command.change);
@@ -153,7 +169,8 @@ export class IsolatedHost {
   }
 
   private async changeAddress(change: AddressChange): Promise<void> {
-    if (change.host === this.name && change.address !== change.previous) await this.powerOff();
+    const hasMoved = change.host === this.name && change.address !== change.previous;
+    if (hasMoved) await this.execute({ verb: 'power', on: false });
     this.network.changeAddress(change);
     this.names.changeAddress(change);
   }

@@ -21,7 +21,7 @@ import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { saveBytecode } from '../../../core/workers/compiled.ts';
 import { traceLines } from '../../../report/trace-lines.ts';
-import { runScenario } from '../run.ts';
+import { type CustomRunner, loadRunner } from '../custom-runner.ts';
 
 export type PlainRunOptions = Omit<
   RunOptions,
@@ -38,13 +38,6 @@ export type PlainRunOptions = Omit<
 > & {
   readonly runner?: CustomRunner | undefined;
 };
-
-/** Replaces `runScenario`, as `--executor real` does. It is named by URL, because a function cannot cross threads. */
-export interface CustomRunner {
-  /** A module whose default export takes a scenario, the options of the run, and `settings`. */
-  readonly moduleUrl: string;
-  readonly settings: unknown;
-}
 
 export interface RunTask {
   readonly scenario: ScenarioModel;
@@ -102,7 +95,7 @@ export default async function runWorker(
   const flag = new Int32Array(task.interrupt);
   const post = (message: RunMessage) => port.postMessage(message);
   try {
-    const run = await loadRunner(task.options);
+    const run = await loadRunner(task.options.runner);
     const { trace, ...output } = await run(scenario, {
       ...task.options,
       client: task.stops && remoteClient(port, task.stops),
@@ -155,12 +148,6 @@ function progressReporter(
     dueAt = now + PROGRESS_MS;
     post({ kind: 'progress', timeMs, title: english(title) });
   };
-}
-
-async function loadRunner({ runner }: PlainRunOptions): Promise<typeof runScenario> {
-  if (!runner) return runScenario;
-  const { default: run } = await import(runner.moduleUrl);
-  return (scenario, options) => run(scenario, options, runner.settings);
 }
 
 function remoteClient(port: MessagePort, stops: Breakpoints): InteractiveClient {

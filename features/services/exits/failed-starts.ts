@@ -68,6 +68,10 @@ export function restartObserver(
         lastStartUs > setupEndUs && watchRestartedMembers(timelineRun, lastStartUs);
       if (runWatch?.needsOvertime)
         onNotice?.({ kind: 'watches', check: runWatch.unfinishedCheck?.title, hasRestartedMember });
+
+      // A served run has no overtime.
+      const waitsHere = hasRestartedMember && !timelineRun.mode.endsWithTimeline;
+      return waitsHere ? timelineRun.timeline.sleepUntil(lastStartUs + SHORT_WATCH_US) : undefined;
     },
   };
 }
@@ -110,6 +114,7 @@ export function failOnExitAtStart(
   timelineRun.timeline.on('node/crashed', (record) => monitor.onCrash(record));
 
   return {
+    afterSetup: () => monitor.afterSetup(),
     onStepBegin: (step, scope) => monitor.onStepBegin(step, scope),
     onStepFailure: () => monitor.failIfUnexpected(),
     beforeRunEnd: () => monitor.awaitProbations(),
@@ -135,6 +140,12 @@ class StartMonitor {
     private readonly exits: MemberExits,
     private readonly images: ClusterImages,
   ) {}
+
+  /** In a served run, the next step may be long in coming. */
+  afterSetup(): void {
+    this.isInSetup = false;
+    this.startingStep = undefined;
+  }
 
   onStepBegin(step: Step, { setup, path }: StepScope): void {
     this.isInSetup = Boolean(setup);

@@ -19,6 +19,8 @@ interface Restarts {
   readonly host: string;
   count: number;
   status: number;
+  /** Whether it has ever exited by itself. */
+  hasQuit: boolean;
   /** Undefined from an exit that its policy covers until its next start. */
   upSinceUs: number | undefined;
   /** When it has crashed although it had been stable. */
@@ -47,7 +49,7 @@ export class RestartWatch implements RunObserver {
       const restarts = this.restartsOf(host, role);
       const wasStable = time - (restarts.upSinceUs ?? time) >= DOCKER_STABLE_US;
       if (wasStable && status !== 0) restarts.relapsesUs.push(time);
-      Object.assign(restarts, { status, upSinceUs: undefined });
+      Object.assign(restarts, { status, hasQuit: true, upSinceUs: undefined });
       if (this.hasJudged) this.observe([restarts], 'cut-short');
     });
     timeline.on('process/started', ({ lane, data: { program }, time }) => {
@@ -70,12 +72,15 @@ export class RestartWatch implements RunObserver {
 
   /** While a fault lasts, a member may be right to keep exiting, so the run does not wait out its back-off. */
   async beforeRunEnd(): Promise<void> {
-    const { timeline } = this.timelineRun;
+    const { timeline, mode } = this.timelineRun;
     const isHealed = this.faults.periods.every(({ endUs }) => endUs !== undefined);
     const stableUs = this.isStrict ? SHORT_WATCH_US : DOCKER_STABLE_US;
     const deadlineUs = timeline.now + stableUs + (isHealed ? LONGEST_BACK_OFF_US : 0);
 
-    const isUnsettled = ({ upSinceUs = Infinity }: Restarts) => timeline.now < upSinceUs + stableUs;
+    // The tests that drive a served run have themselves seen how a member that they killed came back.
+    const watchesAll = mode.endsWithTimeline || this.isStrict;
+    const isUnsettled = ({ hasQuit, upSinceUs = Infinity }: Restarts) =>
+      (hasQuit || watchesAll) && timeline.now < upSinceUs + stableUs;
     const isWorthWaiting = () => !this.timelineRun.failure && timeline.now <= deadlineUs;
     if (this.members.values().some(isUnsettled) && isWorthWaiting()) {
       const check = this.timelineRun.runWatch?.unfinishedCheck?.title;
@@ -120,6 +125,7 @@ export class RestartWatch implements RunObserver {
       host,
       count: 0,
       status: 0,
+      hasQuit: false,
       relapsesUs: [],
       upSinceUs: this.timelineRun.timeline.now,
     };

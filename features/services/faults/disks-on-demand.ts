@@ -22,9 +22,12 @@ export function withDisksOnDemand(scenario: ScenarioModel): ScenarioModel {
 }
 
 export function findStepThatNeedsDisks(scenario: ScenarioModel): Step | undefined {
-  return faultStepsOf(scenario)
-    .filter((step) => step.fault === 'disk' || losesUnsyncedData(step))
-    .find((step) => mayHitRealProcess(step.options.host as Selector, scenario.cluster));
+  return faultStepsOf(scenario).find((step) => needsDisks(step, scenario.cluster));
+}
+
+export function needsDisks(step: Step<'fault'>, cluster: ClusterModel): boolean {
+  const hitsDisk = step.fault === 'disk' || losesUnsyncedData(step);
+  return hitsDisk && mayHitRealProcess(step.options.host as Selector, cluster);
 }
 
 /** Storms of real processes have `disk` faults only if `kinds` lists them. */

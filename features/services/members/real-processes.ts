@@ -12,10 +12,9 @@ import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts'
 import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { hasImage, imagePrograms, programNamed } from '../../../core/scenario/real-members.ts';
-import {
-  type ProcessRequest,
-  type StartRequest,
-  standInName,
+import type {
+  ProcessRequest,
+  StartRequest,
 } from '../../../core/simulator/host/outside/stand-ins.ts';
 import type { KeeperRequest, Launch } from '../../machine/keeper/protocol.ts';
 import { asOwnUser, asRootOfFiles } from '../../machine/namespaces/host-namespaces.ts';
@@ -23,7 +22,7 @@ import { LOOPBACK } from '../../machine/network/loopback.ts';
 import type { ClusterImages } from './containers/cluster-images.ts';
 import { launchInImage } from './containers/launch.ts';
 import { inheritedEnvironment } from './environment.ts';
-import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
+import { choosePorts, inputOf, launchOf, type Member, runsAsRole } from './member.ts';
 import type { RunResources } from './resources.ts';
 import type { StartedCommands } from './started-commands.ts';
 
@@ -41,7 +40,7 @@ interface ProcessContext {
 }
 
 export class RealProcesses {
-  /** By the name of the stand-in. */
+  /** By the name of the stand-in. Clients have an entry too. */
   private readonly members = new Map<string, Member>();
   private readonly takenPorts = new Set<number>();
 
@@ -67,7 +66,7 @@ export class RealProcesses {
         return void this.tellKeeper(host, { kind: 'input', id, input: inputOf(request.input) });
 
       // What a killed process has written is still at risk in a later power failure.
-      if (disks && this.isMember(started)) await usedPaths.inspect(host);
+      if (disks && runsAsRole(started, this.context.cluster)) await usedPaths.inspect(host);
       await this.tellKeeper(host, { kind: 'signal', id, signal: request.signal });
     }, KEEPER_ALLOWANCE_US);
   }
@@ -86,7 +85,7 @@ export class RealProcesses {
       await this.assignPorts(request, program, member);
 
       const launch = this.launchOf(program, member, request);
-      const isMember = this.isMember(request);
+      const isMember = runsAsRole(request, cluster);
       const address = cluster.network.isolated ? hostPlan(cluster, host).address : LOOPBACK;
       commands.add(program, request, launch, { isMember, address, atMs: nowUs / 1_000 });
       if (cluster.compose && launch.container?.isMain) network.addContainer(started);
@@ -117,7 +116,7 @@ export class RealProcesses {
 
     const hosted = images.onHost(program, host);
     const runDirectory = this.resources.network.directory;
-    const isMember = this.isMember(request);
+    const isMember = runsAsRole(request, cluster);
     const isJob =
       hostPlan(cluster, host).roles.length === 0 &&
       serviceOn(program.command.image, host) !== undefined;
@@ -139,16 +138,8 @@ export class RealProcesses {
 
     const hasSeveralUsers = this.resources.isolation!.idCount > 1;
     const isBesideContainer =
-      attachmentOf(cluster.compose?.attachments, request.host) && !this.isMember(request);
+      attachmentOf(cluster.compose?.attachments, request.host) && !runsAsRole(request, cluster);
     return hasSeveralUsers && isBesideContainer ? asRootOfFiles() : asOwnUser();
-  }
-
-  /**
-   * Whether the process runs as a role of its host. Any other is a client, although it has an entry in `members` too.
-   */
-  private isMember({ name, host, program }: StartRequest): boolean {
-    const { roles } = hostPlan(this.context.cluster, host);
-    return roles.includes(program) && name === standInName(host, program);
   }
 
   private async createMember(request: StartRequest): Promise<Member> {

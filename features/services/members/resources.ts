@@ -6,6 +6,7 @@
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { checkTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { Gateway } from '../../live/gateway/gateway.ts';
+import type { LiveSockets } from '../../live/live-sockets.ts';
 import { RealTimeClock } from '../../live/real-time-clock.ts';
 import { inputSourceId } from '../../live/recording/read-recording.ts';
 import { requireDiskSupport } from '../../machine/disk/requirements.ts';
@@ -39,11 +40,18 @@ export interface RunResources extends AsyncDisposable {
   stopProcesses(): Promise<void>;
 }
 
+interface ResourceOptions {
+  readonly onLines: LineListener;
+  /** Their owner closes them. */
+  readonly sockets: LiveSockets | undefined;
+  readonly relayHost: string | undefined;
+}
+
 /** @throws QuorateError services/no-isolation, real/no-disk */
 export async function openResources(
   scenario: ScenarioModel,
   seed: number,
-  onLines: LineListener,
+  { onLines, sockets, relayHost }: ResourceOptions,
 ): Promise<RunResources> {
   const { cluster } = scenario;
   if (cluster.disk.isolated) requireDiskSupport();
@@ -52,11 +60,7 @@ export async function openResources(
 
   await using stack = new AsyncDisposableStack();
   const pageFile = stack.adopt(new PageFile(), close);
-  const clock = new RealTimeClock(inputSourceId(scenario, []), { onPause: () => gateway.flush() });
-  const gateway: Gateway = stack.adopt(
-    new Gateway((input) => clock.push(input), cluster.hosts),
-    close,
-  );
+  const { clock, gateway } = sockets ?? openSockets(scenario, stack);
 
   const pace = new ProcessPacer(clock);
   const table = new ProcessTable();
@@ -67,7 +71,7 @@ export async function openResources(
   const mounts =
     cluster.disk.isolated && stack.adopt(await mountDisks(cluster, seed, isolation), close);
 
-  const context = { cluster, gateway, pace, table, keepers, disks: mounts };
+  const context = { cluster, gateway, pace, table, keepers, disks: mounts, relayHost };
   const network = stack.adopt(
     isolation ? await IsolatedHosts.open(context, isolation) : openSharedNetwork(context),
     close,
@@ -100,6 +104,12 @@ export async function openResources(
     },
     [Symbol.asyncDispose]: () => opened.disposeAsync(),
   };
+}
+
+function openSockets(scenario: ScenarioModel, stack: AsyncDisposableStack): LiveSockets {
+  const clock = new RealTimeClock(inputSourceId(scenario, []), { onPause: () => gateway.flush() });
+  const gateway: Gateway = new Gateway((input) => clock.push(input), scenario.cluster.hosts);
+  return { clock, gateway: stack.adopt(gateway, close) };
 }
 
 function close(resource: { close(): void | Promise<void> }): void | Promise<void> {

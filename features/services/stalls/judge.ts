@@ -78,6 +78,9 @@ export class StallJudge {
     this.throttling.closeWindow();
     const { run, stalls, throttled } = this;
     if (!run || stalls.length + throttled.length === 0 || result.interrupted) return NO_DOUBT;
+    // The tests that drive a served run keep their own time.
+    const { mode, scenario } = run.timelineRun;
+    if (!mode.endsWithTimeline && scenario.timeline.length === 0) return NO_DOUBT;
 
     // A stall can also cause the failure that `fails` expects, and so make the run pass.
     const failure = result.failure ?? result.expectedFailure;

@@ -62,12 +62,13 @@ export class IsolatedHosts implements ProcessNetwork {
     private readonly context: NetworkContext,
     isolation: IsolatedNetwork,
   ) {
-    const { cluster, gateway, keepers, disks } = context;
+    const { cluster, gateway, keepers, disks, relayHost } = context;
     let boots = 0;
     const hostContext: HostContext = {
       cluster,
       isolation,
       disks,
+      relayHost,
       projectDirectories: projectDirectoriesOf(cluster),
       hasContainers: imagePrograms(cluster).length > 0,
       startKeeper: (spawner) => keepers.start(spawner),
@@ -182,7 +183,7 @@ export class IsolatedHosts implements ProcessNetwork {
     gateway.standIns.get(table.withId(answer.owner).name)!.adopt(socket, server.name, port);
   }
 
-  private hostNamed(name: string): IsolatedHost {
+  hostNamed(name: string): IsolatedHost {
     return this.hosts.find((host) => host.name === name)!;
   }
 

@@ -37,4 +37,6 @@ export interface NetworkContext {
   readonly keepers: Keepers;
   /** Undefined unless the cluster has isolated disks. The keepers must then run in their mount namespace. */
   readonly disks: IsolatedDisks | undefined;
+  /** The host whose keeper relays published ports. */
+  readonly relayHost: string | undefined;
 }

@@ -1521,6 +1521,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'no-daemon-runs': '没有守护进程在运行',
   'no-active-fault': '没有持续中的故障',
   'no-file-running': '没有正在执行的文件',
+  'no-real-members': '集群中没有真实进程',
   'outermost-shell': '这已经是最外层的 shell',
   'not-exercise': '这不是练习',
   'nothing-to-undo': '还没有任何操作',

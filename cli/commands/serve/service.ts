@@ -1,0 +1,150 @@
+/** One run of `quorate serve`, from the start of the cluster to the exit code. */
+
+import { writeOutput } from '../../../core/base/output/outputs.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { ServedScenario } from '../../../features/interactive/load-served.ts';
+import { ServedSession } from '../../../features/interactive/served-session.ts';
+import { type ControlServer, startControlServer } from '../../../features/live/control/server.ts';
+import type { Endpoints } from '../../../features/live/gateway/endpoints.ts';
+import type { PortPlan } from '../../../features/serve/ports.ts';
+import type { ServingThread } from '../../../features/serve/serving-thread.ts';
+import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
+import { SignalHandler } from '../../signal-handler.ts';
+import { unsavedLogErrors } from '../run/unsaved-logs.ts';
+import type { ServeFlags } from './flags.ts';
+import type { ServeInfo } from './format.ts';
+import type { Guest } from './guest.ts';
+import { ServeOutput } from './output.ts';
+
+interface ServiceSettings {
+  readonly flags: ServeFlags;
+  readonly isStrict: boolean;
+  readonly ports: PortPlan;
+  readonly thread: ServingThread;
+  readonly interruption: SignalHandler;
+  readonly guest: Guest | undefined;
+}
+
+export class Service {
+  private readonly session: ServedSession;
+  private readonly output: ServeOutput;
+  private control: ControlServer | undefined;
+  private hasEnded = false;
+
+  constructor(
+    loaded: ServedScenario,
+    private readonly settings: ServiceSettings,
+  ) {
+    const { flags, isStrict, ports, thread, interruption, guest } = settings;
+    this.session = new ServedSession(
+      loaded,
+      {
+        ports,
+        isStrict,
+        hasTimeline: flags.timeline !== undefined,
+        executor: flags.executor,
+        recording: flags.record,
+        keepLogs: flags.keepLogs,
+        onStep: (step) => this.output.onStep(step),
+        onWeb: () => this.output.onWeb(),
+        onNotice: (notice) => this.output.onNotice(notice),
+      },
+      thread,
+    );
+    this.output = new ServeOutput(this.session, flags, guest);
+
+    const { served } = this.session;
+    void served.timelinePassed.then((result) => this.output.onTimelinePassed(result));
+    void served.ended.then(() => {
+      this.hasEnded = true;
+    });
+    interruption.onSignal = () => void served.stop();
+  }
+
+  /** Returns the exit code. */
+  async serve(): Promise<number> {
+    const { served } = this.session;
+    const { guest, interruption } = this.settings;
+
+    try {
+      const endpoints = await served.waitUntilReady();
+      const isUsable = endpoints && !this.hasEnded && !(guest && interruption.signal);
+      const info = isUsable ? await this.openControl(endpoints) : undefined;
+      this.output.onStartEnded(info);
+
+      const guestStatus = info && guest ? await this.host(guest, info) : undefined;
+      const ownCode = await this.finish(await served.ended, guestStatus);
+      // A command that has not run has proved nothing.
+      const signalCode = guest && interruption.signal && SIGNAL_EXIT[interruption.signal];
+      return guestStatus || ownCode || signalCode || 0;
+    } finally {
+      await this.control?.close();
+      await served.stop();
+    }
+  }
+
+  private async openControl(endpoints: Endpoints): Promise<ServeInfo> {
+    const { session } = this;
+    const { served, steps, loaded, disabledInvariants } = session;
+    const { scenario, registry, seed } = loaded;
+    const { control: port = 0, token, record: recording } = this.settings.flags;
+
+    if (port !== false) {
+      this.control = await startControlServer({
+        ...{ served, steps, endpoints, registry, port, token },
+        cluster: scenario.cluster,
+        formatScenario: (path) => session.formatScenario(path),
+        hasEnded: () => this.hasEnded,
+      });
+    }
+
+    const { web, certificates } = served;
+    const control = this.control?.url;
+    return {
+      scenario,
+      seed,
+      endpoints,
+      web,
+      certificates,
+      control,
+      token,
+      recording,
+      disabledInvariants,
+    };
+  }
+
+  /** Runs the guest, and then stops the cluster. Returns undefined if the cluster's own end has cut the guest short. */
+  private async host(guest: Guest, info: ServeInfo): Promise<number | undefined> {
+    const { served } = this.session;
+    const { flags, interruption } = this.settings;
+
+    interruption.close();
+    void served.ended.then(() => guest.abort());
+    const status = await guest.run(info);
+    if (this.hasEnded) return undefined;
+
+    new SignalHandler(() => void served.stop());
+    this.output.onGuestEnded();
+    // A fault that came now would test nobody, so only checks may remain. Otherwise the stop makes the verdict UNKNOWN.
+    const mayFinish = flags.timeline !== undefined && status === 0;
+    if (mayFinish && !(await served.query('hasActionsToCome').catch(() => true)))
+      await Promise.race([served.timelinePassed, served.ended]);
+
+    await served.stop();
+    return status;
+  }
+
+  /** Saves and prints what the run has left. Returns Quorate's own exit code. */
+  private async finish(ended: ScenarioResult, guestStatus: number | undefined): Promise<number> {
+    const { session, output } = this;
+    const { save } = this.settings.flags;
+
+    const doubt = guestStatus ? `the command has exited with status ${guestStatus}` : undefined;
+    const result = await session.completeLogs(ended, doubt);
+    const errors = unsavedLogErrors(result);
+    await output.onEnd(result, errors);
+
+    if (save !== undefined) writeOutput(save, session.formatScenario(save), 'hash');
+    return result.failure?.exit ?? (errors.length > 0 ? USAGE_EXIT : 0);
+  }
+}
