@@ -63,6 +63,11 @@ case $name in
       "Env": ["PATH=/usr/local/bin:/usr/bin:'$release'/bin", "PGDATA=/var/lib/postgresql/data"],
       "Volumes": { "/var/lib/postgresql/data": {} }'
     ;;
+  node)
+    add_shell
+    add /usr/local/bin node
+    config='"Cmd": ["node"]'
+    ;;
   nats)
     add_shell
     add /usr/local/bin nats-server

@@ -1,0 +1,18 @@
+// Echoes TCP and UDP on port 7000, or at the address and port in its arguments. The line `crash` makes it exit, and `reset` resets the connection.
+import { createSocket } from 'node:dgram';
+import { createServer } from 'node:net';
+
+const [ADDRESS = '0.0.0.0', PORT = 7000] = process.argv.slice(2);
+const udp = createSocket('udp4', (bytes, { port, address }) => udp.send(bytes, port, address));
+const tcp = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => {
+  socket.on('error', () => {}).pipe(socket);
+  socket.prependListener('data', (bytes) => {
+    if (bytes.length > 6) return;
+    if (String(bytes) === 'crash\n') process.exit(3);
+    if (String(bytes) === 'reset\n') socket.resetAndDestroy();
+  });
+});
+
+udp.bind(PORT, ADDRESS, () => {
+  tcp.listen(PORT, ADDRESS, 4096, () => process.stdout.write(`is up, ${process.env.TOKEN}\n`));
+});
