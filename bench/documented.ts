@@ -108,6 +108,11 @@ const mesh = (hosts: number, tick = 'the default tick'): Row =>
     `a mesh of ${hosts} hosts elects twice, turmoil with ${tick}`,
   );
 
+const relayed = (title: string, name: string): Row => [
+  title,
+  ...['', ', Toxiproxy', ', Docker'].map((side) => `relay: ${name}${side}`),
+];
+
 /** Our figure and theirs, from `--beside-software` and `--beside-others`. */
 export const COMPARISONS = {
   software: [
@@ -117,6 +122,12 @@ export const COMPARISONS = {
     beside('A RegionServer is killed', 'hbase/regionserver-killed.yaml'),
   ],
   docker: [beside('Six containers', 'six containers, up and down')],
+  toxiproxy: [
+    relayed('Added round trip, µs', 'added round trip'),
+    relayed('One connection, MB/s each way', 'one connection'),
+    relayed('1,000 connections open and are answered, ms', '1,000 connections'),
+    relayed('A cut is in force, ms', 'until a cut is in force'),
+  ],
   others: [
     mesh(5),
     mesh(30),

@@ -6,6 +6,7 @@
  * also those that take minutes. `--documented` measures the cases of docs/evidence/performance.md.
  * `--beside-software` measures only scenarios on the real ZooKeeper, Hadoop and HBase.
  * `--beside-docker` measures only the start and end of a Compose project.
+ * `--beside-toxiproxy` measures only a published port of `quorate serve`.
  * `--beside-build <dist>` only compares CPU time and memory with another build, in `--pairs <n>` of runs.
  * With `--instructions` it compares instruction counts instead, and exits with 1 if a case has grown too much.
  * With `--shipped <seed>` it compares the cost of strict mode on a sample of files, also for `--executor inline`.
@@ -20,8 +21,9 @@ import { timeAssess } from './assess.ts';
 import { type BesideBuild, besideBuild, casesMatching, median, ownRatios } from './beside-build.ts';
 import { besideDocker } from './beside-docker.ts';
 import { besideMiniCluster } from './beside-mini-cluster.ts';
-import { besideReal } from './beside-real.ts';
+import { besideReal, type Compared } from './beside-real.ts';
 import { besideSoftware } from './beside-software.ts';
+import { besideToxiproxy } from './beside-toxiproxy.ts';
 import { besideTurmoil, type TimesBeside } from './beside-turmoil.ts';
 import { FIGURES } from './cases.ts';
 import { DOCUMENTED_NAMES } from './documented.ts';
@@ -168,6 +170,23 @@ function compareWithDocker(): void {
   }
 }
 
+async function compareWithToxiproxy(): Promise<void> {
+  process.stdout.write('\nA published port: ours, Toxiproxy, how much better\n');
+  await besideToxiproxy((compared, ofDocker) => {
+    const { name, unit, more } = compared;
+    printCompared(compared, 'Toxiproxy');
+    if (ofDocker === undefined) return;
+    print("of Docker's proxy", unit, ofDocker, keep(`${name}, Docker`, more, ofDocker));
+  }).catch((reason) => process.stdout.write(`skipped: ${reason.message}\n`));
+}
+
+function printCompared({ name, unit, more, ours, theirs }: Compared, peer: string): void {
+  keep(`${name}, ${peer}`, more, theirs);
+  const better = (more ? ours / theirs : theirs / ours).toFixed(2);
+  const beside = `  ${format(theirs).padStart(9)} ${`${better}x`.padStart(7)}`;
+  print(name, unit, ours, keep(name, more, ours), beside);
+}
+
 function printBeside({ name, oursMs, theirsMs }: TimesBeside): void {
   keep(`${name}, theirs`, false, theirsMs);
   const better = `${(theirsMs / oursMs).toFixed(2)}x`;
@@ -181,6 +200,7 @@ async function compareWithFile(): Promise<void> {
     '--beside-others',
     '--beside-software',
     '--beside-docker',
+    '--beside-toxiproxy',
     '--documented',
   ].filter((one) => process.argv.includes(one));
   const isAsked = (part: string) => asked.length === 0 || asked.includes(part);
@@ -199,15 +219,11 @@ async function compareWithFile(): Promise<void> {
   if (only === undefined && isAsked('--beside-others')) compareWithOthers();
   if (only === undefined && isAsked('--beside-real')) {
     process.stdout.write("\nquorate serve beside Apache's server: ours, theirs, how much better\n");
-    const skipped = await besideReal(({ name, unit, more, ours, theirs }) => {
-      keep(`${name}, Apache`, more, theirs);
-      const better = (more ? ours / theirs : theirs / ours).toFixed(2);
-      const beside = `  ${format(theirs).padStart(9)} ${`${better}x`.padStart(7)}`;
-      print(name, unit, ours, keep(name, more, ours), beside);
-    });
+    const skipped = await besideReal((compared) => printCompared(compared, 'Apache'));
     if (skipped !== undefined) process.stdout.write(`skipped: ${skipped}\n`);
   }
   if (only === undefined && isAsked('--beside-docker')) compareWithDocker();
+  if (only === undefined && isAsked('--beside-toxiproxy')) await compareWithToxiproxy();
   if (asked.includes('--beside-software')) compareWithSoftware();
   if (process.argv.includes('--save') || !before) {
     const kept: Kept = {

@@ -11,6 +11,8 @@ export function performancePage(): string {
   const shown = (name: string): string => {
     const value: number | undefined = figures[name];
     if (value === undefined) return 'not measured';
+    // These rows name their units.
+    if (name.startsWith('relay:')) return value.toFixed(value < 10 ? 1 : 0);
     if (name.includes('memory')) return `${Math.round(value)} MB`;
     return value < 1_000 ? `${Math.round(value)} ms` : `${(value / 1_000).toFixed(1)} s`;
   };
@@ -33,6 +35,7 @@ export function performancePage(): string {
     large: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.large),
     software: tableOf(['Scenario', 'Simulated', 'Real'], COMPARISONS.software),
     docker: tableOf(['Project', 'Quorate', 'Docker'], COMPARISONS.docker),
+    toxiproxy: tableOf(['Case', 'Quorate', 'Toxiproxy', 'Docker'], COMPARISONS.toxiproxy),
     others: tableOf(['Case', 'Quorate', 'The other tool'], COMPARISONS.others),
   });
 }
