@@ -11,6 +11,8 @@ export interface Attachment {
   readonly networks: Readonly<Record<string, readonly string[]>>;
   /** The names that only this container knows for another host. */
   readonly links: readonly { readonly name: string; readonly host: string }[];
+  /** Whether the service declares port 53/udp. */
+  readonly isNameServer: boolean;
   readonly extraHosts: readonly { readonly name: string; readonly address: string }[];
 }
 

@@ -6,18 +6,17 @@ import { readFileSync } from 'node:fs';
 import { type Answer, decode, encode, RECURSION_AVAILABLE, RECURSION_DESIRED } from 'dns-packet';
 import { type AddressesByName, NAME_SERVER_ADDRESS } from './network-protocol.ts';
 
-const PORT = 53;
 const TTL_SECONDS = 600;
 const NO_SUCH_NAME = 3;
 
 /** @param recordsFile has the `AddressesByName` as JSON, and may be replaced at any time */
-export async function serveNames(recordsFile: string): Promise<void> {
-  // A container's own name server may bind the same port on all addresses.
+export async function serveNames(recordsFile: string, ownPort: number): Promise<void> {
+  // A container's undeclared name server may bind the same port on all addresses.
   const socket = createSocket({ type: 'udp4', reuseAddr: true }, (query, { port, address }) => {
     const response = respond(query, JSON.parse(readFileSync(recordsFile, 'utf8')));
     if (response) socket.send(response, port, address, () => {});
   });
-  await once(socket.bind(PORT, NAME_SERVER_ADDRESS), 'listening');
+  await once(socket.bind(ownPort, NAME_SERVER_ADDRESS), 'listening');
 }
 
 /** Undefined for a datagram that is no query. */

@@ -33,7 +33,7 @@ export async function answerNetworkCall(
       case 'ping':
         return await answer({});
       case 'serve-names':
-        await serveNames(request.recordsFile);
+        await serveNames(request.recordsFile, request.port);
         return await answer({});
       case 'listen': {
         const server = createServer((socket) => socket.destroy()).listen(request.port, '0.0.0.0');

@@ -14,6 +14,8 @@ export const TUNNEL_PORTS = { kernel: 65_534, keeper: 65_535 };
 export const KEEPER_TUNNEL_ADDRESS = '127.255.255.255';
 
 export const NAME_SERVER_ADDRESS = '127.0.0.11';
+/** As in Docker, a redirection frees port 53 for a container that has a name server of its own. */
+export const NAME_SERVER_PORTS = { usual: 53, redirected: 65_533 };
 
 /** The names are in lower case. */
 export type AddressesByName = Readonly<Record<string, readonly string[]>>;
@@ -42,7 +44,7 @@ export interface TerminalSettings {
 
 export type NetworkRequest =
   | { readonly verb: 'ping' }
-  | { readonly verb: 'serve-names'; readonly recordsFile: string }
+  | { readonly verb: 'serve-names'; readonly recordsFile: string; readonly port: number }
   /** Answered with a server. */
   | { readonly verb: 'listen'; readonly port: number }
   /** Answered with a socket, unless every address refuses. */

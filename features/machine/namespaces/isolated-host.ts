@@ -15,7 +15,7 @@ import type { NetworkCommand } from '../../../core/simulator/host/outside/real-n
 import type { IsolatedDisks } from '../disk/isolated-disks.ts';
 import { countDelayDrops } from '../keeper/delay-line.ts';
 import type { KeeperLink, KeeperSpawner } from '../keeper/link.ts';
-import type { NetworkRequest } from '../keeper/network-protocol.ts';
+import { NAME_SERVER_PORTS, type NetworkRequest } from '../keeper/network-protocol.ts';
 import { isDelay, type TcpEndpoint } from '../network/firewall.ts';
 import { HostNames } from '../network/host-names.ts';
 import { HostNetwork } from '../network/host-network.ts';
@@ -179,7 +179,8 @@ export class IsolatedHost {
     const { attachment, recordsFile } = this.names;
     if (!attachment) return;
 
-    const { error } = await callLiving(keeper, { verb: 'serve-names', recordsFile });
+    const port = NAME_SERVER_PORTS[attachment.isNameServer ? 'redirected' : 'usual'];
+    const { error } = await callLiving(keeper, { verb: 'serve-names', recordsFile, port });
     if (error !== undefined) throw new QuorateError('real/no-isolation', { why: error });
   }
 

@@ -7,6 +7,7 @@
 
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
+import { NAME_SERVER_ADDRESS, NAME_SERVER_PORTS } from '../keeper/network-protocol.ts';
 import type { NetworkLayout } from './layout.ts';
 
 const MILLION = 1_000_000;
@@ -89,6 +90,14 @@ export function reflectorScript(port: string): string {
     '',
   ].join('\n');
 }
+
+export const NAME_REDIRECT_SCRIPT = `table ip names {
+chain redirection {
+type nat hook output priority -100
+ip daddr ${NAME_SERVER_ADDRESS} udp dport ${NAME_SERVER_PORTS.usual} dnat to :${NAME_SERVER_PORTS.redirected}
+}
+}
+`;
 
 function cutStatements(rule: InboundRule): string[] {
   if (rule.cut || (rule.lossPpm ?? 0) >= MILLION) return statements(rule, 'drop');

@@ -10,6 +10,7 @@ import {
   type InboundRule,
   inboundRules,
   isDelay,
+  NAME_REDIRECT_SCRIPT,
   reflectorScript,
   type TcpEndpoint,
 } from './firewall.ts';
@@ -98,7 +99,10 @@ export class HostNetwork {
       await this.isolation.configure(NFT, reflectorScript(bridgePortOf(this.plan)));
       this.hasDelayed = true;
     }
-    await this.runIfChanged(NFT, firewallScript(rules, this.simulatedServers, this.hasDelayed));
+
+    const { isNameServer } = attachmentOf(this.cluster.compose?.attachments, this.plan.name) ?? {};
+    const firewall = firewallScript(rules, this.simulatedServers, this.hasDelayed);
+    await this.runIfChanged(NFT, isNameServer ? firewall + NAME_REDIRECT_SCRIPT : firewall);
     await this.runIfChanged(IP, addressScript(this.plan, this.cluster));
   }
 

@@ -1,7 +1,6 @@
 /** Counts what restart policies do, and waits at the end of a run until each member has stopped crashing. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import type { RunOptions } from '../../../core/runner/options.ts';
 import { programNamed } from '../../../core/scenario/real-members.ts';
 import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
@@ -19,8 +18,6 @@ interface Restarts {
   readonly host: string;
   count: number;
   status: number;
-  /** Whether it has ever exited by itself. */
-  hasQuit: boolean;
   /** Undefined from an exit that its policy covers until its next start. */
   upSinceUs: number | undefined;
   /** When it has crashed although it had been stable. */
@@ -39,7 +36,6 @@ export class RestartWatch implements RunObserver {
   constructor(
     private readonly timelineRun: TimelineRun,
     private readonly faults: RealFaults,
-    private readonly onNotice: RunOptions['onNotice'],
   ) {
     const { timeline, view, supervisor } = timelineRun;
     timeline.on('node/quit', ({ lane, data, time }) => {
@@ -49,7 +45,7 @@ export class RestartWatch implements RunObserver {
       const restarts = this.restartsOf(host, role);
       const wasStable = time - (restarts.upSinceUs ?? time) >= DOCKER_STABLE_US;
       if (wasStable && status !== 0) restarts.relapsesUs.push(time);
-      Object.assign(restarts, { status, hasQuit: true, upSinceUs: undefined });
+      Object.assign(restarts, { status, upSinceUs: undefined });
       if (this.hasJudged) this.observe([restarts], 'cut-short');
     });
     timeline.on('process/started', ({ lane, data: { program }, time }) => {
@@ -72,20 +68,13 @@ export class RestartWatch implements RunObserver {
 
   /** While a fault lasts, a member may be right to keep exiting, so the run does not wait out its back-off. */
   async beforeRunEnd(): Promise<void> {
-    const { timeline, mode } = this.timelineRun;
+    const { timeline } = this.timelineRun;
     const isHealed = this.faults.periods.every(({ endUs }) => endUs !== undefined);
     const stableUs = this.isStrict ? SHORT_WATCH_US : DOCKER_STABLE_US;
     const deadlineUs = timeline.now + stableUs + (isHealed ? LONGEST_BACK_OFF_US : 0);
 
-    // The tests that drive a served run have themselves seen how a member that they killed came back.
-    const watchesAll = mode.endsWithTimeline || this.isStrict;
-    const isUnsettled = ({ hasQuit, upSinceUs = Infinity }: Restarts) =>
-      (hasQuit || watchesAll) && timeline.now < upSinceUs + stableUs;
+    const isUnsettled = ({ upSinceUs = Infinity }: Restarts) => timeline.now < upSinceUs + stableUs;
     const isWorthWaiting = () => !this.timelineRun.failure && timeline.now <= deadlineUs;
-    if (this.members.values().some(isUnsettled) && isWorthWaiting()) {
-      const check = this.timelineRun.runWatch?.unfinishedCheck?.title;
-      this.onNotice?.({ kind: 'watches', check, hasRestartedMember: true });
-    }
     while (this.members.values().some(isUnsettled) && isWorthWaiting())
       await timeline.sleepUntil(timeline.now + POLL_US);
 
@@ -125,7 +114,6 @@ export class RestartWatch implements RunObserver {
       host,
       count: 0,
       status: 0,
-      hasQuit: false,
       relapsesUs: [],
       upSinceUs: this.timelineRun.timeline.now,
     };

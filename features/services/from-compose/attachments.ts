@@ -51,7 +51,7 @@ function checkNetworks(service: PlannedService, reading: Reading): void {
 }
 
 function attachmentOf(
-  { definition, hosts }: PlannedService,
+  { definition, hosts, settings }: PlannedService,
   replica: number,
   all: readonly PlannedService[],
 ): Attachment {
@@ -83,6 +83,7 @@ function attachmentOf(
     domain,
     networks: mode ? byMode : Object.fromEntries(attached),
     links,
+    isNameServer: settings.ports?.includes('53/udp') ?? false,
     extraHosts: networks.allExtraHosts.filter(({ address }) => address !== 'host-gateway'),
   };
 }

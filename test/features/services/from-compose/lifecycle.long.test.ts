@@ -304,3 +304,16 @@ test.skipIf(lacksDisks || !findIdMaps())(
     run.expectPassed();
   },
 );
+
+test('a name server can take port 53, and still finds the other services', async () => {
+  const dns = service('getent hosts db && exec nc -lu 53', {
+    expose: ['53/udp'],
+    depends_on: ['db'],
+  });
+  const run = await playStack(
+    { dns, db: service('exec sleep 600') },
+    [WHOLE, { host: 'dns', run: 'Sockets', expect: { contains: '0B00007F:FFFD' } }],
+    { cluster: { programs: { Sockets: { command: 'cat /proc/net/udp' } } } },
+  );
+  expect(run.verdict).toBe('pass');
+});
