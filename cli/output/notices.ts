@@ -7,7 +7,6 @@ import type {
   UnreadyMember,
   WatchNotice,
 } from '../../core/runner/run-notice.ts';
-import { SECOND } from '../../core/simulator/kernel/time.ts';
 import { SHORT_WATCH_US } from '../../core/timeline/watch/durations.ts';
 import { sanitizeLine } from '../../report/text/clean.ts';
 import { humanDuration } from '../../report/text/units.ts';
@@ -73,14 +72,15 @@ function describeMember({ host, state, why }: UnreadyMember): string {
   return why === undefined ? `${host} is not ready` : `${host} is not ready (${why})`;
 }
 
-function describeWatch({ check, hasRestartedMember }: WatchNotice): string {
-  const watching = `watching for up to ${SHORT_WATCH_US / SECOND} s`;
+function describeWatch({ check, memberWatchMs }: WatchNotice): string {
+  const limitMs = memberWatchMs ?? SHORT_WATCH_US / 1_000;
+  const watching = `watching for up to ${limitMs / 1_000} s`;
   const memberWatch = `${watching} that each restarted member stays up`;
   if (check === undefined) return memberWatch;
 
   const claim = `that \`${check}\` stays true`;
   // The remedy comes before the check where it helps, since a terminal cuts off a long line.
-  return hasRestartedMember
-    ? `${memberWatch}, and ${claim} (\`for\` sets the time for the check only)`
-    : `${watching} (\`for\` sets this time) ${claim}`;
+  return memberWatchMs === undefined
+    ? `${watching} (\`for\` sets this time) ${claim}`
+    : `${memberWatch}, and ${claim} (\`for\` sets the time for the check only)`;
 }

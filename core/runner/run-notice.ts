@@ -25,5 +25,6 @@ export interface WatchNotice {
   readonly kind: 'watches';
   /** The title of a check that has yet to last. Undefined if only a restarted member has yet to survive. */
   readonly check: string | undefined;
-  readonly hasRestartedMember: boolean;
+  /** How long each restarted member must stay up. Undefined if none has yet to. */
+  readonly memberWatchMs: number | undefined;
 }

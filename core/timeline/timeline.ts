@@ -20,7 +20,9 @@ const LIMITS = { instant: 1_000_000, events: Number.MAX_SAFE_INTEGER };
 
 type Listener = (record: TraceRecord) => void;
 
-export type TimelineInput = readonly ['step', Step] | readonly ['stop', graceMicros?: number];
+/** `abandon` is a stop after which nobody needs a pass, so it does without the last watch of real members. */
+export type TimelineInput =
+  readonly ['step', Step] | readonly ['stop' | 'abandon', graceMicros?: number];
 
 interface Waiter {
   /** The event kinds that can settle the promise; undefined means any kind. */

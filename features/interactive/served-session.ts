@@ -6,6 +6,7 @@ import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { isClusterName } from '../../core/scenario/named-clusters.ts';
 import { commandPrograms, OUTSIDE_HOST, rejectCommands } from '../../core/scenario/real-members.ts';
+import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { MembersChannel } from '../live/control/live-members.ts';
 import { SENT_SCENARIO_FILE, StepQueue } from '../live/control/step-queue.ts';
@@ -18,8 +19,10 @@ import {
 import type { PortPlan } from '../serve/ports.ts';
 import { ServedRun, type ServeRequest } from '../serve/served-run.ts';
 import type { ServingThread } from '../serve/serving-thread.ts';
+import { findInputs } from '../services/inputs/inputs.ts';
 import { planPublishedPorts } from '../services/live/port-requests.ts';
 import { commandsRunner } from '../services/runner.ts';
+import { outsideSecrets, withoutSecrets } from '../services/secrets/output-secrets.ts';
 import type { ServedScenario } from './load-served.ts';
 import { timelineOf } from './sent-timeline.ts';
 import { formatSession } from './shell/session-text.ts';
@@ -71,18 +74,23 @@ export class ServedSession {
 
   /** The steps that were sent and have passed, as a scenario that is to be saved at this path. */
   formatScenario(path: string): string {
-    const { origin, loadOptions } = this.loaded;
+    const { scenario, origin, loadOptions } = this.loaded;
     const inProject = (file: string) => resolve(loadOptions.cwd!, file);
     const file = isClusterName(origin.file) ? origin.file : inProject(origin.file);
-    const steps = timelineOf(this.steps.passed).map((step) => ({ step }));
+    // A plain word such as `orders` is more likely a name than the private value that it equals.
+    const secrets =
+      this.served.members && outsideSecrets(scenario, findInputs(scenario), isDistinctive);
+    const steps = timelineOf(this.steps.passed).map((step) => ({
+      step: secrets?.inData(step) ?? step,
+    }));
     return formatSession(inProject(path), steps, { ...origin, file }, DISK_FILES);
   }
 
   /**
    * Completes the directory of `keepLogs`. Without a timeline, its scenario has the steps that were sent.
-   * @param doubt why the run's verdict is not the whole truth, such as a test that has failed
+   * @param exitStatus that of the user's command
    */
-  async completeLogs(report: ScenarioReport, doubt?: string): Promise<ScenarioReport> {
+  async completeLogs(report: ScenarioReport, exitStatus?: number): Promise<ScenarioReport> {
     if (report.realProcesses?.logs === undefined) return report;
     const { scenario, origin, loadOptions } = this.loaded;
     const { hasTimeline } = this.options;
@@ -95,10 +103,10 @@ export class ServedSession {
 
     const { completeFolder } = await import('../services/run-folder/complete.ts');
     const kept = { scenario: { ...scenario, file }, chart: undefined, flags: [] };
-    return completeFolder({ ...kept, report, mask: this.mask, loadFiles, doubt });
+    return completeFolder({ ...kept, report, mask: this.mask, loadFiles, served: { exitStatus } });
   }
 
-  private planMembers(): Pick<ServeRequest, 'runner' | 'members'> {
+  private planMembers(): Pick<ServeRequest, 'runner' | 'members' | 'withoutSecrets'> {
     const { cluster } = this.loaded.scenario;
     const { ports, recording, keepLogs } = this.options;
     if (recording !== undefined) rejectCommands(cluster, 'a recording');
@@ -108,6 +116,11 @@ export class ServedSession {
     const published = hasOutside ? planPublishedPorts(cluster, ports.memberForwards ?? []) : [];
     const members = new MembersChannel();
     const live = { channel: members.name, ports: published };
-    return { members, runner: commandsRunner(this.mask, { keepLogs, live }) };
+    const secrets = new SecretMask(this.mask, outsideSecrets(this.loaded.scenario));
+    return {
+      members,
+      runner: commandsRunner(this.mask, { keepLogs, live }),
+      withoutSecrets: (data) => withoutSecrets(data, secrets),
+    };
   }
 }

@@ -82,7 +82,9 @@ export type ServeMessage =
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown };
 
 /** A message from the main thread. The response to a call has the same `id`. */
-export type MainMessage = (ServeCall & { readonly id: number }) | { readonly ask: 'stop' };
+export type MainMessage = (ServeCall & { readonly id: number }) | { readonly ask: StopKind };
+
+export type StopKind = 'stop' | 'abandon';
 
 export type ServeResult = { readonly result: ScenarioResult } | { readonly error: PlainError };
 
@@ -302,11 +304,11 @@ class ServedWorker {
 
   private readonly fail = (error: unknown): void => {
     this.listenError = error;
-    this.stop();
+    this.stop('stop');
   };
 
   private onMessage(message: MainMessage): void {
-    if (message.ask === 'stop') return this.stop();
+    if (!('id' in message)) return this.stop(message.ask);
     if (message.ask === 'step') {
       this.stepRequestIds.push(message.id);
       const body = ['step', message.step as unknown as PlainValue];
@@ -317,11 +319,11 @@ class ServedWorker {
     this.answer(message.id, Reflect.apply(query, undefined, message.args));
   }
 
-  private stop(): void {
+  private stop(kind: StopKind): void {
     for (let at = 0; at <= this.neighbours.length; at++) {
       this.clock.push(outsideInput(this.clientLane + at, { kind: 'stop' }));
     }
-    this.clock.push({ to: TIMELINE_LANE, body: ['stop'] });
+    this.clock.push({ to: TIMELINE_LANE, body: [kind] });
   }
 
   private answer(id: number, answer: unknown): void {

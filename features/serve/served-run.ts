@@ -26,9 +26,13 @@ export interface ServeRequest extends Omit<ServeTask, 'port' | 'progressMemory'>
   /** Called when {@link ServedRun.web} has grown. */
   readonly onWeb?: () => void;
   readonly onNotice?: (notice: RunNotice) => void;
+  /** Masks what real processes have printed, in the answers to steps and queries. */
+  readonly withoutSecrets?: <T>(data: T) => T;
   /** Goes with `runner`. The run closes it. */
   readonly members?: MembersChannel | undefined;
 }
+
+const QUERIES_WITH_OUTPUT: readonly (keyof Queries)[] = ['trace', 'why', 'lastEvents'];
 
 interface PendingCall {
   readonly resolve: (answer: never) => void;
@@ -50,6 +54,8 @@ export class ServedRun implements ControlledRun {
   /** The certificate files that TLS clients need. */
   readonly certificates: ServedTls['files'] | undefined;
   readonly members: MembersChannel | undefined;
+  /** The error that has broken the run off, if one has. {@link ended} has it too, as a failure. */
+  error: QuorateError | undefined;
   private readonly port: MessagePort;
   private readonly closed: Promise<void>;
   private readonly pendingCalls = new Map<number, PendingCall>();
@@ -96,25 +102,33 @@ export class ServedRun implements ControlledRun {
   }
 
   /** Runs a validated step immediately, even while others are running. */
-  step(step: Step): Promise<StepAnswer> {
-    return this.call({ ask: 'step', step });
+  async step(step: Step): Promise<StepAnswer> {
+    const { hosts, ...answer } = await this.call<StepAnswer>({ ask: 'step', step });
+    return { ...this.masked(answer), hosts };
   }
 
-  query<N extends keyof Queries>(
+  async query<N extends keyof Queries>(
     name: N,
     ...args: Parameters<Queries[N]>
   ): Promise<ReturnType<Queries[N]>> {
-    return this.call({ ask: 'query', name, args });
+    const answer = await this.call<ReturnType<Queries[N]>>({ ask: 'query', name, args });
+    return QUERIES_WITH_OUTPUT.includes(name) ? this.masked(answer) : answer;
   }
 
-  async stop(): Promise<void> {
-    if (!this.endError) this.port.postMessage({ ask: 'stop' } satisfies MainMessage);
+  /** @param needsVerdict if false, real members that have just restarted are not watched */
+  async stop({ needsVerdict = true } = {}): Promise<void> {
+    const ask = this.members && !needsVerdict ? 'abandon' : 'stop';
+    if (!this.endError) this.port.postMessage({ ask } satisfies MainMessage);
     await this.ended;
+  }
+
+  private masked<T>(data: T): T {
+    return this.request.withoutSecrets?.(data) ?? data;
   }
 
   private async run(port: MessagePort): Promise<ScenarioResult> {
     const startedAt = performance.now();
-    const { onStep, onWeb, onNotice, members, ...request } = this.request;
+    const { onStep, onWeb, onNotice, members, withoutSecrets, ...request } = this.request;
     const { scenario } = request;
     const watchdog = new Watchdog(scenario, this.thread.limits.watchdogSeconds);
     const task: ServeTask = { ...request, port, progressMemory: watchdog.board.shared };
@@ -131,6 +145,7 @@ export class ServedRun implements ControlledRun {
       await this.close();
     }
 
+    this.error = error;
     const wallTimeMs = performance.now() - startedAt;
     const { steps } = this;
     const timeMs = steps.at(-1)?.endMs ?? 0;

@@ -6,6 +6,7 @@ import type { PowerCut } from '../../core/result/result.ts';
 import { readNotes, withNotes } from '../../core/result/stored-notes.ts';
 import type { WallClock } from '../../core/result/wall-clock.ts';
 import { notesOn } from '../../core/rules/judge.ts';
+import type { InteractiveEvent } from '../../core/runner/modes/interactive-client.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { OUTSIDE_HOST } from '../../core/scenario/real-members.ts';
@@ -69,12 +70,16 @@ export default async function runMasked(
   const onNotice: RunOptions['onNotice'] = (notice) =>
     options.onNotice?.(withoutSecrets(notice, knownSecrets));
   const allSecrets = new SecretMask(knownSecrets, SecretMask.of(spellings));
+  const client = options.client && {
+    ...options.client,
+    notify: (event: InteractiveEvent) => options.client!.notify(withoutSecrets(event, allSecrets)),
+  };
   const keptOutput =
     keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file, allSecrets);
 
   const unmasked = await runWithCommands(
     scenario,
-    { ...options, onStep, onNotice, areImagesChecked: true },
+    { ...options, onStep, onNotice, client, areImagesChecked: true },
     { keptOutput, optionalSteps, live, mask: allSecrets },
   );
   const report = maskedReport(unmasked, knownSecrets);

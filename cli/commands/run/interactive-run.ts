@@ -115,11 +115,13 @@ function requireSameDirectory(path: string, scenarioFile: string): void {
 
 function runSession(live: LiveSession, pool: RunPool, request: RunRequest): Promise<RunOutput> {
   // The wall-clock limit does not apply to interactive runs.
-  const { onStep: _, timeoutMs: __, onNotice: ___, signal: callerSignal, ...options } = request;
+  const { onStep: _, timeoutMs: __, onNotice, signal: callerSignal, ...options } = request;
+  // The user follows the steps, but would wonder why the run goes on after the last one.
+  const onWatch: typeof onNotice = (notice) => notice.kind === 'watches' && onNotice?.(notice);
 
   return live.run((client, sessionSignal) => {
     const signal = callerSignal ? AbortSignal.any([sessionSignal, callerSignal]) : sessionSignal;
-    return pool.run({ ...options, client, signal });
+    return pool.run({ ...options, onNotice: onWatch, client, signal });
   });
 }
 

@@ -31,6 +31,14 @@ export async function serveCommand(
   flags: ServeFlags,
 ): Promise<number> {
   if (words.length === 0) return serveFile(file, flags);
+  if (flags.json)
+    throwConflict(
+      '--json',
+      '--',
+      'stdout belongs to the command',
+      'Read the addresses from its variables.',
+    );
+
   const { UserCommand } = await import('./user-command.ts');
   return serveFile(file, flags, new UserCommand(words));
 }
@@ -53,6 +61,9 @@ export async function serveFile(file: string, flags: ServeFlags, guest?: Guest):
     if ('problems' in loaded) return await page.rejectFiles(loaded);
 
     const { scenario, registry, sources } = loaded;
+    if (guest && scenario.fails)
+      throwConflict('fails', '--', 'the failure would cut the command short', 'Use `quorate run`.');
+
     const interruption = new SignalHandler();
     const problems = await prepareMembers(scenario, flags, interruption.abortSignal);
     if (problems.length > 0) return await page.rejectFiles({ problems, sources });

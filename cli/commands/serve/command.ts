@@ -36,7 +36,8 @@ All ports are on 127.0.0.1, so only programs on this machine can connect. The
 cluster runs until Ctrl-C or SIGTERM, or until your command exits.
 
 The command gets QUORATE_CONTROL, the address for steps, and a variable such as
-QUORATE_ADDRESS_DB_5432 for each published port.
+QUORATE_ADDRESS_DB_5432 for each published port. While it runs, Quorate passes
+all signals to it.
 
 Exit status: that of your command, unless it is 0, or else
   0  stopped without a failure

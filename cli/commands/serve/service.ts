@@ -74,9 +74,10 @@ export class Service {
 
       const guestStatus = info && guest ? await this.host(guest, info) : undefined;
       const ownCode = await this.finish(await served.ended, guestStatus);
-      // A command that has not run has proved nothing.
-      const signalCode = guest && interruption.signal && SIGNAL_EXIT[interruption.signal];
-      return guestStatus || ownCode || signalCode || 0;
+      if (!guest || guestStatus !== undefined) return guestStatus || ownCode;
+
+      // A command that has not run to its end has proved nothing.
+      return ownCode || (interruption.signal ? SIGNAL_EXIT[interruption.signal] : 1);
     } finally {
       await this.control?.close();
       await served.stop();
@@ -118,9 +119,11 @@ export class Service {
     const { served } = this.session;
     const { flags, interruption } = this.settings;
 
+    // In this order, no signal meets its default effect.
+    const running = guest.run(info);
     interruption.close();
     void served.ended.then(() => guest.abort());
-    const status = await guest.run(info);
+    const status = await running;
     if (this.hasEnded) return undefined;
 
     new SignalHandler(() => void served.stop());
@@ -130,7 +133,7 @@ export class Service {
     if (mayFinish && !(await served.query('hasActionsToCome').catch(() => true)))
       await Promise.race([served.timelinePassed, served.ended]);
 
-    await served.stop();
+    await served.stop({ needsVerdict: guest.isCommand && status === 0 });
     return status;
   }
 
@@ -139,8 +142,10 @@ export class Service {
     const { session, output } = this;
     const { save } = this.settings.flags;
 
-    const doubt = guestStatus ? `the command has exited with status ${guestStatus}` : undefined;
-    const result = await session.completeLogs(ended, doubt);
+    // Such an error is not about the members, and the result that stands in for it describes a simulation.
+    if (session.served.members && session.served.error) throw session.served.error;
+
+    const result = await session.completeLogs(ended, guestStatus);
     const errors = unsavedLogErrors(result);
     await output.onEnd(result, errors);
 

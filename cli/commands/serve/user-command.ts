@@ -1,20 +1,36 @@
-/** The command after `--`, which runs once the cluster is ready. */
+/**
+ * The command after `--`, which runs once the cluster is ready.
+ *
+ * It has a session of its own. A key such as Ctrl-C thus reaches it only through Quorate, and only once: a second signal
+ * would make a test runner skip its cleanup. Its process group is also all that must end with it.
+ */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { delimiter } from 'node:path';
-import { isatty } from 'node:tty';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { connectString, portName } from '../../../features/live/gateway/endpoints.ts';
+import { sendSignal } from '../../../features/machine/keeper/process-tree.ts';
 import { type Exit, statusOf } from '../../../features/machine/keeper/spawn.ts';
 import { findProgram } from '../../../features/machine/tools/programs.ts';
 import type { ServeInfo } from './format.ts';
 import type { Guest } from './guest.ts';
 
-const FORWARDED_SIGNALS = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM', 'SIGUSR1', 'SIGUSR2'] as const;
-/** A terminal sends these to the command itself. A second one would make a test runner skip its cleanup. */
-const KEYBOARD_SIGNALS: readonly string[] = ['SIGINT', 'SIGQUIT'];
+const FORWARDED_SIGNALS = [
+  'SIGHUP',
+  'SIGINT',
+  'SIGQUIT',
+  'SIGTERM',
+  'SIGUSR1',
+  'SIGUSR2',
+  'SIGWINCH',
+] as const;
+/** One request often arrives twice: a terminal or `timeout` signals the whole group, and npm forwards its own signal. */
+const SAME_REQUEST_MS = 200;
 const ABORT_GRACE_MS = 10_000;
+const HAS_GROUPS = process.platform !== 'win32';
+/** Its input ends when Quorate closes it, or is killed. */
+const END_GROUP_SCRIPT = 'read -r _; kill -s TERM -- "-$0"';
 
 export class UserCommand implements Guest {
   readonly isCommand = true;
@@ -24,47 +40,64 @@ export class UserCommand implements Guest {
   constructor(private readonly words: readonly string[]) {
     const [program = ''] = words;
     const directories = program.includes('/') ? [''] : (process.env.PATH ?? '').split(delimiter);
-    if (process.platform !== 'win32' && !findProgram(program, directories))
-      throw new QuorateError('serve/cannot-run', { program, why: 'there is no such program' });
+    if (HAS_GROUPS && !findProgram(program, directories))
+      throw new QuorateError('serve/cannot-run', {
+        program,
+        why: 'it does not exist, or is not executable',
+      });
   }
 
   async run(info: ServeInfo): Promise<number> {
-    const [program, ...args] = [...endingWithQuorate(), ...this.words];
+    const [program = '', ...args] = this.words;
     const env = { ...process.env, ...variablesOf(info) };
-    const child = spawn(program!, args, { env, stdio: 'inherit' });
-    this.child = child;
+    using stack = new DisposableStack();
+    for (const signal of HAS_GROUPS ? FORWARDED_SIGNALS : []) stack.use(this.forward(signal));
 
-    using _signals = forwardSignals(child);
-    const exit = await once(child, 'exit').catch(({ message: why }) => {
-      throw new QuorateError('serve/cannot-run', { program: this.words[0]!, why });
+    const child = spawn(program, args, { env, stdio: 'inherit', detached: HAS_GROUPS });
+    if (child.pid === undefined) {
+      const [{ message: why }] = await once(child, 'error');
+      throw new QuorateError('serve/cannot-run', { program, why });
+    }
+
+    this.child = child;
+    stack.defer(() => {
+      this.child = undefined;
     });
-    return statusOf(exit as Exit).code;
+    if (HAS_GROUPS) stack.use(endGroupOnDisposal(child.pid));
+    return statusOf((await once(child, 'exit')) as Exit).code;
   }
 
   abort(): void {
-    this.child?.kill('SIGTERM');
-    setTimeout(() => this.child?.kill('SIGKILL'), ABORT_GRACE_MS).unref();
+    this.signal('SIGTERM');
+    setTimeout(() => this.signal('SIGKILL'), ABORT_GRACE_MS).unref();
+  }
+
+  private forward(signal: NodeJS.Signals): Disposable {
+    let lastMs = -Infinity;
+    const listener = () => {
+      if (performance.now() - lastMs < SAME_REQUEST_MS) return;
+      lastMs = performance.now();
+      this.signal(signal);
+    };
+
+    process.on(signal, listener);
+    return { [Symbol.dispose]: () => process.off(signal, listener) };
+  }
+
+  private signal(name: NodeJS.Signals): void {
+    const { child } = this;
+    if (child && HAS_GROUPS) sendSignal(-child.pid!, name);
+    else child?.kill(name);
   }
 }
 
-/** The words that make the kernel signal the command if Quorate is killed. Only Linux has them. */
-function endingWithQuorate(): string[] {
-  const setpriv = findProgram('setpriv');
-  return setpriv ? [setpriv, '--pdeathsig=TERM', '--'] : [];
-}
-
-function forwardSignals(child: ChildProcess): Disposable {
-  const hasTerminal = [0, 1, 2].some(isatty);
-  const forward = (signal: NodeJS.Signals) => {
-    if (!(hasTerminal && KEYBOARD_SIGNALS.includes(signal))) child.kill(signal);
-  };
-
-  const listeners = new DisposableStack();
-  for (const signal of FORWARDED_SIGNALS) {
-    process.on(signal, forward);
-    listeners.defer(() => process.off(signal, forward));
-  }
-  return listeners;
+/** The group is also ended if Quorate is killed. */
+function endGroupOnDisposal(leader: number): Disposable {
+  const watcher = spawn('/bin/sh', ['-c', END_GROUP_SCRIPT, `${leader}`], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  return { [Symbol.dispose]: () => watcher.stdin.end() };
 }
 
 function variablesOf({ control, token, endpoints }: ServeInfo): NodeJS.ProcessEnv {

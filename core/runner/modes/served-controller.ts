@@ -113,6 +113,7 @@ export class ServedRunController {
   private isStopping = false;
   private stopDeadlineUs = 0;
   private isConcluding = false;
+  private isAbandoned = false;
 
   /**
    * @param laterObservers have the last word before a stop ends the run
@@ -142,7 +143,13 @@ export class ServedRunController {
 
   hasActionsToCome(): boolean {
     const { context } = this;
-    return stepsToCome(allSteps(context.scenario.timeline), context).some(isAction);
+    const { scenario, faultState, stepTracker } = context;
+    const steps = allSteps(scenario.timeline);
+    const awaitsHeal = faultState.active.keys().some((id) => {
+      const step = stepTracker.stepAt(faultState.injected.get(id)?.path ?? '');
+      return step?.verb === 'fault' && step.lasts !== undefined;
+    });
+    return awaitsHeal || stepsToCome(steps, context).some(isAction);
   }
 
   /** Also waits for the windows of `whenever` that open in the meantime. */
@@ -156,7 +163,8 @@ export class ServedRunController {
 
   private input(input: TimelineInput): void {
     const { timeline } = this.context;
-    if (input[0] === 'stop') {
+    if (input[0] !== 'step') {
+      this.isAbandoned ||= input[0] === 'abandon';
       const [, graceMicros = 0] = input;
       this.stopDeadlineUs = timeline.now + Math.max(graceMicros, MONITOR_GRACE_US);
       this.isStopping = graceMicros > 0 && this.runningSteps > 0;
@@ -205,7 +213,8 @@ export class ServedRunController {
   private conclude(): void {
     const { timeline } = this.context;
     this.isConcluding = true;
-    const pending = callInTurn(this.laterObservers, (observer) => observer.beforeRunEnd?.());
+    const observers = this.isAbandoned ? [] : this.laterObservers;
+    const pending = callInTurn(observers, (observer) => observer.beforeRunEnd?.());
     if (!pending) return timeline.end();
 
     timeline.lane.markWoken();

@@ -16,6 +16,11 @@ export interface PortRequest extends Omit<RelayTarget, 'address'> {
   readonly localPorts: readonly number[];
 }
 
+/** As `--forward` names it: `db:5432`, or `dns:53/udp`. */
+export function targetOf({ host, port, protocol }: PortRequest): string {
+  return `${host}:${port}${protocol === 'udp' ? '/udp' : ''}`;
+}
+
 export class PublishedPort {
   /** 0 until it has been opened. */
   localPort = 0;
@@ -48,8 +53,8 @@ export class PublishedPort {
   }
 
   private async bind(): Promise<Server | DatagramSocket> {
-    const { host, port, protocol } = this.request;
-    const name = `${host}:${port}${protocol === 'udp' ? '/udp' : ''}`;
+    const { protocol } = this.request;
+    const name = targetOf(this.request);
 
     let lastError: QuorateError | undefined;
     for (const localPort of this.candidates) {

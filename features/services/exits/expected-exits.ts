@@ -17,6 +17,8 @@ import type { Action } from '../../../core/timeline/watch/record.ts';
 const SEES_EXITS = ['process', 'role', 'count', 'event'];
 const EXIT_KINDS = ['node/quit', 'node/crashed', EVENT_KIND.exited];
 
+export type Cause = Pick<Action, 'beganUs' | 'endedUs' | 'isHeal' | 'isQuery'>;
+
 export interface ExitedMember {
   readonly process: ProcessView;
   /**
@@ -61,7 +63,7 @@ export function findExpected(
  * Returns when the steps began whose effect a check asserts: the last actions in a row, up to the moment that the check
  * counts from. A heal or a query stops no member, so the check is about what came before those.
  */
-export function causeBeganUs(actions: readonly Action[], untilUs: number): number {
+export function causeBeganUs(actions: readonly Cause[], untilUs: number): number {
   const causes = actions.filter(
     ({ beganUs, isHeal, isQuery }) => beganUs <= untilUs && !isHeal && !isQuery,
   );

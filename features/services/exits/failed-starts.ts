@@ -28,6 +28,7 @@ import { type MemberStates, processOf } from '../members/member-states.ts';
 import { memberExited } from '../rules/member-exited.ts';
 import { mayExpectExits } from './expected-exits.ts';
 import type { MemberExits } from './member-exits.ts';
+import { DOCKER_STABLE_US } from './restarts.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
 const PROBATION_US = 2_000_000;
@@ -62,33 +63,27 @@ export function restartObserver(
 ): RunObserver {
   return {
     beforeRunEnd() {
-      const { runWatch, startedAt: setupEndUs } = timelineRun;
+      const { runWatch, timeline, mode, startedAt: setupEndUs } = timelineRun;
       const { lastStartUs } = members;
-      const hasRestartedMember =
-        lastStartUs > setupEndUs && watchRestartedMembers(timelineRun, lastStartUs);
-      if (runWatch?.needsOvertime)
-        onNotice?.({ kind: 'watches', check: runWatch.unfinishedCheck?.title, hasRestartedMember });
+      const watchUs = lastStartUs > setupEndUs ? restartWatchUs(timelineRun) : 0;
+      const untilUs = lastStartUs + watchUs;
+      const memberWatchMs = timeline.now < untilUs ? watchUs / 1_000 : undefined;
 
-      // A served run has no overtime.
-      const waitsHere = hasRestartedMember && !timelineRun.mode.endsWithTimeline;
-      return waitsHere ? timelineRun.timeline.sleepUntil(lastStartUs + SHORT_WATCH_US) : undefined;
+      if (watchUs > 0) runWatch?.continueUntil(untilUs);
+      // A served run has no overtime, so it waits here.
+      const waitsHere = memberWatchMs !== undefined && !mode.endsWithTimeline;
+      if (waitsHere || runWatch?.needsOvertime)
+        onNotice?.({ kind: 'watches', check: runWatch?.unfinishedCheck?.title, memberWatchMs });
+      return waitsHere ? timeline.sleepUntil(untilUs) : undefined;
     },
   };
 }
 
-/**
- * Keeps the run going for `SHORT_WATCH_US` after the last member start, so that a crash soon after a restart is
- * noticed. Returns whether that time lies ahead.
- */
-function watchRestartedMembers(
-  { scenario, runWatch, timeline }: TimelineRun,
-  lastStartUs: number,
-): boolean {
-  if (!scenario.watchProfile?.hasShortWatch || isWaivedEverywhere(scenario, memberExited.code))
-    return false;
-
-  runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
-  return timeline.now < lastStartUs + SHORT_WATCH_US;
+/** How long the run goes on after the last start of a member, so that a crash soon after a restart is noticed. */
+function restartWatchUs({ scenario, mode }: TimelineRun): number {
+  if (isWaivedEverywhere(scenario, memberExited.code)) return 0;
+  if (scenario.watchProfile?.hasShortWatch) return SHORT_WATCH_US;
+  return mode.endsWithTimeline ? 0 : DOCKER_STABLE_US;
 }
 
 /**

@@ -4,16 +4,18 @@
  */
 
 import { unique } from '../../../core/base/util/lists.ts';
+import type { Step } from '../../../core/scenario/model.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import type { RunObserver } from '../../../core/timeline/observer.ts';
+import type { StepScope } from '../../../core/timeline/step-scope.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { StepView } from '../../../core/timeline/view/step-view.ts';
 import { type MemberStates, processOf } from '../members/member-states.ts';
 import type { MemberExit } from '../rules/member-exited.ts';
-import { causeBeganUs, type ExitedMember, findExpected } from './expected-exits.ts';
+import { type Cause, causeBeganUs, type ExitedMember, findExpected } from './expected-exits.ts';
 
 interface Exit extends ExitedMember {
   readonly program: CommandProgram;
@@ -26,6 +28,8 @@ export class MemberExits implements RunObserver {
   /** By lane and pid. */
   private readonly unexpected = new Map<string, Exit>();
   private readonly expected = new Map<string, Exit>();
+  /** The faults that a shell or a test has sent. A run without a watch has no other record of them. */
+  private readonly sentFaults: Cause[] = [];
 
   constructor(
     private readonly timelineRun: TimelineRun,
@@ -50,6 +54,12 @@ export class MemberExits implements RunObserver {
     return this.expected.has(processOf(record));
   }
 
+  onStepPass({ verb }: Step, { byHand }: StepScope, beganUs: number): void {
+    if (verb !== 'fault' || !byHand) return;
+    const endedUs = this.timelineRun.timeline.now;
+    this.sentFaults.push({ beganUs, endedUs, isHeal: false, isQuery: false });
+  }
+
   onChecksPassed(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void {
     const { runWatch, timeline } = this.timelineRun;
     const expectedExits = findExpected(this.timelineRun, checks, world, [
@@ -57,7 +67,11 @@ export class MemberExits implements RunObserver {
     ]);
     if (expectedExits.length === 0) return;
 
-    const causeUs = causeBeganUs(runWatch?.record.actions ?? [], sinceUs ?? timeline.now);
+    const actions = [...(runWatch?.record.actions ?? []), ...this.sentFaults];
+    const causeUs = causeBeganUs(
+      actions.sort((a, b) => a.beganUs - b.beganUs),
+      sinceUs ?? timeline.now,
+    );
     for (const [id, exit] of this.unexpected) {
       if (!expectedExits.includes(exit)) continue;
       exit.expected = exit.timeUs < causeUs ? 'later' : 'yes';

@@ -1,6 +1,7 @@
 /** Counts what restart policies do, and waits at the end of a run until each member has stopped crashing. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
 import { programNamed } from '../../../core/scenario/real-members.ts';
 import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
@@ -9,7 +10,7 @@ import type { RealFaults } from '../faults/real-faults.ts';
 import type { RestartsOutcome } from '../rules/member-restarted.ts';
 
 /** After this time, Docker takes a container for stable, and resets its back-off. */
-const DOCKER_STABLE_US = 10_000_000;
+export const DOCKER_STABLE_US = 10_000_000;
 const LONGEST_BACK_OFF_US = 60_000_000;
 const POLL_US = 500_000;
 
@@ -36,6 +37,7 @@ export class RestartWatch implements RunObserver {
   constructor(
     private readonly timelineRun: TimelineRun,
     private readonly faults: RealFaults,
+    private readonly onNotice: RunOptions['onNotice'],
   ) {
     const { timeline, view, supervisor } = timelineRun;
     timeline.on('node/quit', ({ lane, data, time }) => {
@@ -51,7 +53,7 @@ export class RestartWatch implements RunObserver {
     timeline.on('process/started', ({ lane, data: { program }, time }) => {
       const host = view.hostOf(lane);
       const isWatched =
-        this.members.has(`${host} ${program}`) || (!this.isInSetup && this.isStrict);
+        this.members.has(`${host} ${program}`) || (!this.isInSetup && this.watchesEachStart);
       if (isWatched && supervisor.memberRestarts.hasPolicy(host, program))
         this.restartsOf(host, program).upSinceUs = time;
     });
@@ -75,6 +77,10 @@ export class RestartWatch implements RunObserver {
 
     const isUnsettled = ({ upSinceUs = Infinity }: Restarts) => timeline.now < upSinceUs + stableUs;
     const isWorthWaiting = () => !this.timelineRun.failure && timeline.now <= deadlineUs;
+    if (this.members.values().some(isUnsettled) && isWorthWaiting()) {
+      const check = this.timelineRun.runWatch?.unfinishedCheck?.title;
+      this.onNotice?.({ kind: 'watches', check, memberWatchMs: stableUs / 1_000 });
+    }
     while (this.members.values().some(isUnsettled) && isWorthWaiting())
       await timeline.sleepUntil(timeline.now + POLL_US);
 
@@ -90,6 +96,10 @@ export class RestartWatch implements RunObserver {
     const restarted = [...this.members.values()].filter(({ count }) => count > 0);
     for (const group of groupBy(restarted, (restarts) => `${restarts.role} ${outcomeOf(restarts)}`))
       this.observe(group, outcomeOf(group[0]!));
+  }
+
+  private get watchesEachStart(): boolean {
+    return this.isStrict || !this.timelineRun.mode.endsWithTimeline;
   }
 
   private get isStrict(): boolean {

@@ -2,6 +2,10 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Step } from '../../../core/scenario/model.ts';
+import {
+  failOnUntriggeredFault,
+  observeTriggerEnd,
+} from '../../../core/timeline/assertions/final-checks.ts';
 import { StepFailure } from '../../../core/timeline/failure-draft.ts';
 import type { Dispatch, RunObserver } from '../../../core/timeline/observer.ts';
 import type { StepScope } from '../../../core/timeline/step-scope.ts';
@@ -23,18 +27,29 @@ export class SentFaults implements RunObserver {
     return byHand && changesFaults ? this.runUntilInForce(step, dispatch) : dispatch(step);
   }
 
+  /** The timeline of a served run has looked for faults that never fired before these were sent. */
+  beforeRunEnd(): void {
+    if (!this.timelineRun.mode.endsWithTimeline) failOnUntriggeredFault(this.timelineRun);
+  }
+
   /**
    * A step ends once the simulated hosts have its commands. These reach the real processes one hop later, which is early
    * enough for the next step, but not for a client outside.
    */
   private async runUntilInForce(step: Step, dispatch: Dispatch): ReturnType<Dispatch> {
-    const { timeline, scenario } = this.timelineRun;
+    const { timeline, scenario, armed, observe } = this.timelineRun;
     if (this.diskObstacle && step.verb === 'fault' && needsDisks(step, scenario.cluster)) {
       const error = new QuorateError('real/no-disk', this.diskObstacle);
       throw new StepFailure(`${error.message}. ${this.diskObstacle.remedy} ${WEAKER_TEST}`);
     }
 
+    const waiting = step.verb === 'heal' ? [...armed] : [];
     const outcome = await dispatch(step);
+    for (const [id, fault] of waiting) {
+      const isDisarmed = !armed.has(id) && fault.handle.beganAt === undefined;
+      if (isDisarmed) observeTriggerEnd(observe, fault.step, { hasFired: false });
+    }
+
     await timeline.sleepUntil(timeline.now + timeline.roundTripUs);
     return outcome;
   }

@@ -25,7 +25,7 @@ import { usedVariableNames } from '../secrets/private-values.ts';
 import { KEPT_PATH, PAGE_FILE, RERUN_SCRIPT, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
 import { formatRerunScript } from './rerun-script.ts';
 import { type ProjectCopy, planProjectCopy, saveProjectCopy } from './scenario-files.ts';
-import { formatSummary } from './summary.ts';
+import { formatSummary, type ServedTests } from './summary.ts';
 
 interface JudgedRun {
   readonly report: ScenarioReport;
@@ -42,15 +42,17 @@ interface JudgedRun {
   readonly settings?: RunInfo['settings'];
   /** Why the verdict cannot be trusted, if there is a reason. */
   readonly doubt?: string | undefined;
+  /** Set if `serve` has opened the run to the user's own tests. The directory lacks those, so it cannot repeat the run. */
+  readonly served?: ServedTests | undefined;
 }
 
 /** Never throws. The returned report lists what could not be saved. */
 export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
-  const { report, chart, scenario, doubt } = run;
+  const { report, chart, scenario, doubt, served } = run;
   if (report.realProcesses?.logs === undefined) return report;
   const { logs, ...processes } = report.realProcesses;
 
-  const keepsData = !report.passed || doubt !== undefined;
+  const keepsData = !report.passed || doubt !== undefined || Boolean(served?.exitStatus);
   const omitted = (processes.omitted ?? []).filter(({ isError }) => keepsData || isError);
   const attempt = async (path: string, work: (fullPath: string) => void | Promise<void>) => {
     try {
@@ -81,6 +83,7 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
     const filesMask = new SecretMask(maskOfFiles(loaded), maskOfCopies);
     project = copyOfProject(run, loaded, { ...inputs, files: named.files }, filesMask);
     saveProjectCopy(path, project);
+    if (served) return;
 
     const script = formatRerunScript(project, rerunArguments(run, project, filesMask));
     replaceFile(join(logs, RERUN_SCRIPT), script);
@@ -92,7 +95,7 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
     const fromShell = compose?.variables.filter(({ isFromShell }) => isFromShell) ?? [];
     const variables = [...inheritedVariables, ...fromShell.map(({ name }) => name)];
     const facts = {
-      ...mask.inData({ result: portable, chart, programs, doubt }),
+      ...mask.inData({ result: portable, chart, programs, doubt, served }),
       project,
       variables,
     };

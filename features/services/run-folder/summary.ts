@@ -31,12 +31,18 @@ import {
   timeOf,
 } from './timeline.ts';
 
+export interface ServedTests {
+  /** Of the command after `--`. Undefined if Quorate does not know how the tests ended. */
+  readonly exitStatus: number | undefined;
+}
+
 /** All of it must be masked already. */
 interface SummaryFacts {
   readonly result: ScenarioResult;
   readonly chart: RunChart | undefined;
   readonly programs: readonly ProgramPlan[];
   readonly doubt: string | undefined;
+  readonly served?: ServedTests | undefined;
   /** Undefined if the user's files could not be saved. */
   readonly project?: ProjectCopy | undefined;
   /** The names under `inherit-env`. */
@@ -45,6 +51,8 @@ interface SummaryFacts {
 
 type IsKept = (path: string) => boolean;
 
+const SERVED_TEXT =
+  'The servers were served to tests that this directory does not have. It tells only what the servers did, and which faults they met. To repeat the run, use `quorate serve` with those tests.';
 const MAX_LISTED = 20;
 const MAX_TIMELINE_LINES = 300;
 
@@ -76,7 +84,7 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
       ),
       ...section('Notes', list(notes.map(({ message }) => english(message)))),
       ...section('Versions', versionBlocks(result)),
-      ...section('Run it again', facts.project ? rerunBlocks(facts.project, facts.variables) : []),
+      ...section('Run it again', repetitionBlocks(facts)),
       ...section('Servers', serverBlocks(result, commands)),
       ...section('Clients', clientBlocks(facts, commands)),
       ...section('Files', fileBlocks(result, commands, isKept)),
@@ -85,7 +93,18 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
   });
 }
 
-function verdictOf({ result, doubt }: SummaryFacts): Pick<ReportDocument, 'status' | 'verdict'> {
+function repetitionBlocks({ project, variables, served }: SummaryFacts): Block[] {
+  if (served) return [{ text: SERVED_TEXT }];
+  return project ? rerunBlocks(project, variables) : [];
+}
+
+function verdictOf({
+  result,
+  doubt,
+  served,
+}: SummaryFacts): Pick<ReportDocument, 'status' | 'verdict'> {
+  if (served?.exitStatus)
+    return { status: 'fail', verdict: `the tests exited with status ${served.exitStatus}` };
   if (result.interrupted) return { status: 'unknown', verdict: 'interrupted' };
   if (doubt !== undefined) return { status: 'unknown', verdict: 'inconclusive' };
   if (result.failure?.isUnknown) return { status: 'unknown', verdict: 'not proved' };

@@ -46,6 +46,7 @@ test('the command owns stdout and the exit status, and the logs are kept', async
     expect(text).not.toContain(SECRET);
   }
   expect(read('logs/cluster/README.md')).toContain('exited with status 7');
+  expect(globSync('logs/*/rerun.sh', { cwd: root })).toEqual([]);
 });
 
 test('a member that crashes fails a command that has passed, but one that it kills does not', async () => {
@@ -56,6 +57,39 @@ test('a member that crashes fails a command that has passed, but one that it kil
   expect((await serveWith('step "{ fault: kill, process: Echo }"').ended).code).toBe(0);
 });
 
+const KILL = 'step "{ fault: kill, process: Echo }"';
+const ARM = 'step "{ fault: kill, process: Echo, host: db, after: { event: role/state } }"';
+
+test.each([
+  [
+    'a member that does not survive its restart',
+    `touch corrupt; ${KILL}; step "heal: everything"`,
+    'status 4',
+  ],
+  ['a fault that never fires', ARM, 'never occurred'],
+  ['a fault that is healed before it fires', `${ARM}; step "heal: everything"`, 'before it fired'],
+  [
+    'a crash before the fault that should have caused it',
+    'say crash; step "wait: 2s"; step "{ fault: partition, between: [outside, db] }"; step "expect: { count: Echo, is: 0 }"',
+    'before the step',
+  ],
+])('%s is no pass', async (_, script, said) => {
+  const { code, stderr } = await serveWith(script).ended;
+  expect(stderr.replace(/\s+/g, ' ')).toContain(said);
+  expect(code).toBe(1);
+});
+
+test('no answer and no saved step has a secret', async () => {
+  const get = 'for path in trace events why; do curl -s $QUORATE_CONTROL/$path; done';
+  const served = serveWith(`step "{ host: db, run: echo ${SECRET} }"; ${get}`, [
+    '--save',
+    's.yaml',
+  ]);
+  const all = (await served.ended).stdout + readFileSync(join(served.root, 's.yaml'), 'utf8');
+  expect(all).toMatch(/is up.*run: echo/s);
+  expect(all).not.toContain(SECRET);
+});
+
 test('a signal reaches the command, which can still use the cluster', async () => {
   const served = serveWith('trap "say bye; exit 5" TERM; echo ready; while sleep 0.1; do :; done');
   await waitForStdout(served, /ready/);
@@ -64,15 +98,21 @@ test('a signal reaches the command, which can still use the cluster', async () =
 });
 
 test('after SIGKILL, neither the command nor a file is left', async () => {
-  const served = serveWith('echo ready; exec sleep 600');
+  const served = serveWith('sleep 600 & echo ready; wait');
   await waitForStdout(served, /ready/);
   served.child.kill('SIGKILL');
-  // The command holds stdout open for as long as it lives.
+  // The command's child holds stdout open for as long as it lives.
   await served.ended;
   await vi.waitFor(() => expect(served.leftovers()).toEqual([]), { timeout: 600_000 });
 });
 
 test.each([
+  [
+    'a fault that outlasts the command',
+    '{ fault: pause, process: Echo, for: 5s }, { expect: { count: Echo, is: 1 }, for: 6s }',
+    'true',
+    'UNKNOWN',
+  ],
   [
     'a fault that comes too late',
     '{ wait: 1h }, { fault: kill, process: Echo }',
@@ -88,7 +128,7 @@ test.each([
   [
     'a check that fails meanwhile',
     '{ wait: 1s }, { expect: { count: up Echo, is: 2 } }',
-    'exec sleep 600',
+    'sleep 600; true',
     'FAIL',
   ],
 ])('a timeline does not pass with %s', async (_, steps, script, said) => {
@@ -109,6 +149,7 @@ test('a timeline can name the outside, and its last check outlasts the command',
 
 test.each([
   [['--', 'no-such-program'], 'cannot run `no-such-program`'],
+  [['--json', '--', 'true'], 'stdout belongs to the command'],
   [['--', 'true'], 'needs your permission'],
   [['--allow-commands', '--record', 'a.rec'], 'which a recording does not support'],
 ])('%j is refused before anything starts', async (words, message) => {

@@ -1,8 +1,12 @@
 // Echoes TCP and UDP on port 7000, or at the address and port in its arguments. The line `crash` makes it exit, and `reset` resets the connection.
+// With the file `corrupt`, it exits soon after its start.
 import { createSocket } from 'node:dgram';
+import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 
 const [ADDRESS = '0.0.0.0', PORT = 7000] = process.argv.slice(2);
+if (existsSync('corrupt')) setTimeout(() => process.exit(4), 1000);
+
 const udp = createSocket('udp4', (bytes, { port, address }) => udp.send(bytes, port, address));
 const tcp = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => {
   socket.on('error', () => {}).pipe(socket);

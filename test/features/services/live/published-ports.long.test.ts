@@ -14,16 +14,19 @@ import { ask, closed, dial, echoProject, SECRET, UP } from './support.ts';
 
 const A_WHILE = { wait: '300ms' };
 
-async function serveEcho(options = {}) {
-  const { root } = echoProject();
+/** Saves the watch of a restarted member. */
+const UNWATCHED = { without: { warning: 'check/member-exited', because: 'only ports are tested' } };
+
+async function serveEcho(options = {}, cluster = {}) {
+  const { root } = echoProject({}, cluster);
   const forward = { db: { 7000: 0, '7000/udp': 0 } };
-  const cluster = await serve('cluster.yaml', {
+  const stack = await serve('cluster.yaml', {
     folder: root,
     allowCommands: true,
     forward,
     ...options,
   });
-  return Object.assign(cluster, { root, address: cluster.forwarded['db:7000']! });
+  return Object.assign(stack, { root, address: stack.forwarded['db:7000']! });
 }
 
 const portOf = (address: string) => Number(address.split(':')[1]);
@@ -74,7 +77,7 @@ test('each fault is in force when its step is answered, and ends with its heal',
 });
 
 test('a killed member refuses, unless a partition hides that, and serves again after a start', async () => {
-  await using stack = await serveEcho();
+  await using stack = await serveEcho({}, UNWATCHED);
   const old = await dial(stack.address);
   await ask(old, 'a');
 
@@ -97,7 +100,7 @@ test('a killed member refuses, unless a partition hides that, and serves again a
 test.each([{ host: ['db'] }, { host: ['db', 'outside'] }])(
   'a power cut of $host sends no FIN',
   async ({ host }) => {
-    await using stack = await serveEcho();
+    await using stack = await serveEcho({}, UNWATCHED);
     const old = await dial(stack.address);
     await ask(old, 'a');
 
