@@ -1,7 +1,7 @@
 /** Loads the images of a cluster, and checks all that can be known about them before a process starts. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
 import { uniqueBy } from '../../../../core/base/util/lists.ts';
@@ -17,7 +17,7 @@ import { formatList } from '../../../../core/plugin/values/problem.ts';
 import type { ProgramImage } from '../../../../core/result/result.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import { type ImageProgram, imagePrograms } from '../../../../core/scenario/real-members.ts';
-import { createTempDirectory } from '../../../../core/workers/temp-directory.ts';
+import { checkTempDirectory } from '../../../../core/workers/temp-directory.ts';
 import { createOwnersLayer } from '../../../machine/images/owners-layer.ts';
 import { type Image, type LoadOptions, loadImage } from '../../../machine/images/store.ts';
 import { overlayScript } from '../../../machine/keeper/containers.ts';
@@ -30,6 +30,13 @@ import { checkCopiedSizes } from './bind-sizes.ts';
 import { HostedImage } from './container.ts';
 import { healthcheckOf } from './health.ts';
 import { readDotenv } from './variable-files.ts';
+
+/** It has its own session and removes its own files, so that no signal to Quorate leaves them behind. `$0` is TMPDIR. */
+const OVERLAY_TEST = `
+directory=$(mktemp -d "$0/quorate-overlay-XXXXXX") && cd "$directory" || exit
+trap 'umount root 2>/dev/null; cd "$OLDPWD"; rm -rf "$directory"' EXIT
+mkdir lower
+${overlayScript(['lower'])}`;
 
 export class ClusterImages {
   /** By the name of the program. */
@@ -142,12 +149,9 @@ function checkDotenv(program: ImageProgram, host: string): void {
 function checkOverlays(): void {
   if (process.platform !== 'linux') return;
 
-  using directory = createTempDirectory('overlay');
-  mkdirSync(join(directory.path, 'lower'));
-  // Ctrl-C reaches this shell too, and must not skip its cleanup.
-  const script = `trap '' HUP INT TERM; trap 'umount root 2>/dev/null; rm -rf work' EXIT\n${overlayScript(['lower'])}`;
-  const { stderr } = spawnSync('unshare', ['--map-root-user', '--mount', 'sh', '-c', script], {
-    cwd: directory.path,
+  checkTempDirectory();
+  const unshare = ['unshare', '--map-root-user', '--mount'];
+  const { stderr } = spawnSync('setsid', [...unshare, 'sh', '-c', OVERLAY_TEST, tmpdir()], {
     env: { PATH: searchPath() },
     encoding: 'utf8',
   });

@@ -62,7 +62,7 @@ test('a forward replaces the entry of its port, and replicas cannot share one', 
   await expect(published(['1-3000'])).rejects.toThrow('at most 2000');
 });
 
-test('`--forward` reads every port that it can name', () => {
+test('`--forward` reads every port that it can name', async () => {
   const port = fc.integer({ min: 1, max: 65_535 });
   const property = fc.property(
     port,
@@ -74,7 +74,7 @@ test('`--forward` reads every port that it can name', () => {
       expect(readForward(text)).toEqual({ 'db-1': { [key]: local ?? inside } });
     },
   );
-  fc.assert(property, { seed: 183 });
+  await fc.assert(property, { seed: 183 });
 });
 
 test('a long log forgets its first lines, and keeps their numbers', () => {
