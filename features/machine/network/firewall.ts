@@ -16,6 +16,13 @@ export const DELAY_DEVICE = 'delay0';
 /** Packets must return from that device with this source, which marks them as delayed. A firewall mark would not survive the trip to the bridge. */
 export const DELAYED_SOURCE_MAC = '02:00:00:01:00:00';
 
+const NAME_REDIRECTION = `table ip names {
+chain redirection {
+type nat hook output priority -100
+ip daddr ${NAME_SERVER_ADDRESS} udp dport ${NAME_SERVER_PORTS.usual} dnat to :${NAME_SERVER_PORTS.redirected}
+}
+}`;
+
 /** A rule for the packets that a host receives from these addresses. */
 export type InboundRule = LinkRule & { readonly sources: readonly string[] };
 
@@ -43,14 +50,15 @@ export function isDelay({ delayMs = 0, jitterMs = 0 }: LinkRule): boolean {
 }
 
 /**
- * Returns a script that replaces all rules of the host.
+ * Returns a script that replaces all rules of the host. Its cuts come last, so that a new one only extends it.
  * @param simulated servers whose traffic also crosses the simulated network, which already loses and delays it
  * @param hasDelayed whether packets may return from the delay device, as they still do after a heal
+ * @param isNameServer whether the host's container needs port 53
  */
 export function firewallScript(
   rules: readonly InboundRule[],
   simulated: readonly TcpEndpoint[],
-  hasDelayed = false,
+  { hasDelayed = false, isNameServer = false } = {},
 ): string {
   const losses = rules.flatMap(lossStatements);
   const delays = rules
@@ -62,9 +70,9 @@ export function firewallScript(
   const drops = [
     // Hosts have IPv4 addresses only. Link-local IPv6 would bypass every rule.
     'iifname eth0 meta nfproto ipv6 drop',
-    ...rules.flatMap(cutStatements),
     ...exceptFor(simulated, losses),
   ];
+  const cuts = rules.flatMap(cutStatements).map((cut) => `insert rule inet quorate faults ${cut}`);
   const returns = hasDelayed ? ['fwd to eth0'] : [];
 
   return [
@@ -72,6 +80,8 @@ export function firewallScript(
     ...table('inet quorate', 'input', drops),
     ...table('netdev quorate', 'ingress device eth0', exceptFor(simulated, delays)),
     ...table('netdev delayed', `ingress device ${DELAY_DEVICE}`, returns),
+    ...(isNameServer ? [NAME_REDIRECTION] : []),
+    ...cuts,
     '',
   ].join('\n');
 }
@@ -90,14 +100,6 @@ export function reflectorScript(port: string): string {
     '',
   ].join('\n');
 }
-
-export const NAME_REDIRECT_SCRIPT = `table ip names {
-chain redirection {
-type nat hook output priority -100
-ip daddr ${NAME_SERVER_ADDRESS} udp dport ${NAME_SERVER_PORTS.usual} dnat to :${NAME_SERVER_PORTS.redirected}
-}
-}
-`;
 
 function cutStatements(rule: InboundRule): string[] {
   if (rule.cut || (rule.lossPpm ?? 0) >= MILLION) return statements(rule, 'drop');

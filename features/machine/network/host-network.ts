@@ -10,7 +10,6 @@ import {
   type InboundRule,
   inboundRules,
   isDelay,
-  NAME_REDIRECT_SCRIPT,
   reflectorScript,
   type TcpEndpoint,
 } from './firewall.ts';
@@ -101,14 +100,19 @@ export class HostNetwork {
     }
 
     const { isNameServer } = attachmentOf(this.cluster.compose?.attachments, this.plan.name) ?? {};
-    const firewall = firewallScript(rules, this.simulatedServers, this.hasDelayed);
-    await this.runIfChanged(NFT, isNameServer ? firewall + NAME_REDIRECT_SCRIPT : firewall);
+    const { simulatedServers, hasDelayed } = this;
+    const firewall = firewallScript(rules, simulatedServers, { hasDelayed, isNameServer });
+    await this.runIfChanged(NFT, firewall);
     await this.runIfChanged(IP, addressScript(this.plan, this.cluster));
   }
 
+  /** Of a script that extends the last one, only the new lines run. A deletion would make `nft` take five times as long. */
   private async runIfChanged(tool: readonly string[], script: string): Promise<void> {
-    if (this.pid === undefined || this.applied.get(tool) === script) return;
-    await this.isolation.configure(tool, script, this.pid);
+    const applied = this.applied.get(tool) ?? '';
+    const rest = script.startsWith(applied) ? script.slice(applied.length) : script;
+    if (this.pid === undefined || rest === '') return;
+
+    await this.isolation.configure(tool, rest, this.pid);
     this.applied.set(tool, script);
   }
 }

@@ -13,6 +13,17 @@ test.each([
   [{ cut: false }, []],
 ])("a simulated server's traffic is cut, but not lost or delayed twice: %j", (effect, verdicts) => {
   const script = firewallScript([{ ...RULE, ...effect }], [{ address: '10.0.0.2', port: 2181 }]);
-  const rules = script.split('\n').filter((line) => line.startsWith('ip '));
+  const rules = script.split('\n').filter((line) => /^(ip|insert) /.test(line));
   expect(rules.map((rule) => rule.split(' ').at(-1))).toEqual(verdicts);
+});
+
+test('a new cut only extends the script', () => {
+  const rules = [
+    { ...RULE, cut: true },
+    { ...RULE, lossPpm: 1_000 },
+  ];
+  const before = firewallScript(rules, []);
+  const after = firewallScript([...rules, { ...RULE, ports: [80], cut: true }], []);
+  expect(after.startsWith(before)).toBe(true);
+  expect(after.slice(before.length)).toMatch(/^insert rule .* dport \{ 80 \}/);
 });

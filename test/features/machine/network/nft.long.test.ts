@@ -34,7 +34,7 @@ test('`nft` accepts every combination of options', async () => {
     [{} as InboundRule],
   );
   const scripts = [[], [{ address: '10.0.0.2', port: 2181 }]].flatMap((simulated) =>
-    rules.map((rule) => firewallScript([rule], simulated, true)),
+    rules.map((rule) => firewallScript([rule], simulated, { hasDelayed: true })),
   );
   // Each script begins by flushing the rules, so one call can check many. An error quotes its line.
   const distinct = [...new Set(scripts)];
