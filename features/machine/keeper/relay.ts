@@ -16,6 +16,8 @@ const BACKLOG = 4_096;
 /** As in Docker's proxy. */
 const UDP_IDLE_MS = 90_000;
 const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true };
+/** All connections share it, so each read is copied at once. */
+const READ_BUFFER = Buffer.alloc(256 * 1_024);
 
 export class Relay {
   private readonly listeners = new Map<number, Server | DatagramSocket>();
@@ -37,19 +39,24 @@ export class Relay {
 }
 
 function relayConnection(client: Socket, { address, port }: RelayTarget): void {
-  const member = connect({ ...SOCKET_OPTIONS, host: address, port });
-  pass(client, member);
-  pass(member, client);
+  // This is faster than a pipe, but Node offers it only for a socket that connects. False pauses the reading.
+  const callback = (length: number) => client.write(Buffer.from(READ_BUFFER.subarray(0, length)));
+  const onread = { buffer: READ_BUFFER, callback };
+  const member = connect({ ...SOCKET_OPTIONS, host: address, port, onread }).resume();
+
+  client.pipe(member);
+  client.on('drain', () => member.resume());
+  member.on('end', () => client.end());
+
+  client.on('error', () => reset(member));
+  member.on('error', () => reset(client));
 }
 
 /** A reset must arrive as one, since a FIN would tell the peer that it has all the data. */
-function pass(source: Socket, target: Socket): void {
-  source.pipe(target);
-  source.on('error', () => {
-    const isOpen = target.writable && !target.connecting;
-    if (isOpen) target.resetAndDestroy();
-    else target.destroy();
-  });
+function reset(socket: Socket): void {
+  const isOpen = socket.writable && !socket.connecting;
+  if (isOpen) socket.resetAndDestroy();
+  else socket.destroy();
 }
 
 /** Each client gets a socket of its own, by which its answers find their way back. */
