@@ -131,7 +131,9 @@ async function startDockerProxy(
   if (!program) return undefined;
 
   const host = ['-host-ip', LOOPBACK, '-host-port', `${port}`];
-  launch(program, ...host, '-container-ip', LOOPBACK, '-container-port', `${echoPort}`);
+  const container = ['-container-ip', LOOPBACK, '-container-port', `${echoPort}`];
+  // It reports its start on descriptor 3, and then closes that.
+  launch('sh', '-c', 'exec "$0" "$@" 3>/dev/null', program, ...host, ...container);
   await untilOpen(port);
   return { port };
 }
