@@ -40,23 +40,57 @@ export class Relay {
 
 function relayConnection(client: Socket, { address, port }: RelayTarget): void {
   // This is faster than a pipe, but Node offers it only for a socket that connects. False pauses the reading.
-  const callback = (length: number) => client.write(Buffer.from(READ_BUFFER.subarray(0, length)));
+  const callback = (length: number) =>
+    client.destroyed || client.write(Buffer.from(READ_BUFFER.subarray(0, length)));
   const onread = { buffer: READ_BUFFER, callback };
   const member = connect({ ...SOCKET_OPTIONS, host: address, port, onread }).resume();
 
-  client.pipe(member);
+  client.pipe(member, { end: false });
   client.on('drain', () => member.resume());
-  member.on('end', () => client.end());
-
-  client.on('error', () => reset(member));
-  member.on('error', () => reset(client));
+  passEnd(client, member);
+  passEnd(member, client);
 }
 
-/** A reset must arrive as one, since a FIN would tell the peer that it has all the data. */
-function reset(socket: Socket): void {
-  const isOpen = socket.writable && !socket.connecting;
-  if (isOpen) socket.resetAndDestroy();
-  else socket.destroy();
+/**
+ * Passes on how the source has ended, after all that it has sent. A reset must arrive as one, since a FIN would tell the
+ * peer that it has all the data.
+ *
+ * A failed write does not end the reading. A server may answer an upload with 413 and close at once, and its client
+ * must still get that answer.
+ */
+function passEnd(source: Socket, target: Socket): void {
+  let hasFailed = false;
+  const passReset = () => {
+    source.destroy();
+    resetWhenFlushed(target);
+  };
+
+  divertWriteErrors(source, () => {
+    hasFailed = true;
+    if (source.readableEnded) passReset();
+  });
+  source.on('end', () => (hasFailed ? passReset() : target.end()));
+  source.on('error', passReset);
+}
+
+/** Otherwise the first one would destroy the socket, with all that it has yet to read. */
+function divertWriteErrors(socket: Socket, onError: () => void): void {
+  const diverting = (done: () => void) => (error?: Error | null) => {
+    if (error) onError();
+    done();
+  };
+  const { _write: write, _writev: writev } = socket;
+  socket._write = (chunk, encoding, done) => write.call(socket, chunk, encoding, diverting(done));
+  socket._writev = (chunks, done) => writev!.call(socket, chunks, diverting(done));
+}
+
+function resetWhenFlushed(socket: Socket): void {
+  if (socket.destroyed || socket.connecting) return void socket.destroy();
+
+  // Its peer may read only once it has finished writing.
+  socket.unpipe().resume();
+  if (socket.writableEnded) socket.destroySoon();
+  else socket.write('', () => socket.destroyed || socket.resetAndDestroy());
 }
 
 /** Each client gets a socket of its own, by which its answers find their way back. */
