@@ -36,7 +36,7 @@ export interface RunObserver {
   /** Returns why the step should be skipped, if it should. */
   skipReason?(scope: StepScope): string | undefined;
   /** Unlike `beforeStep`, also called for a branch of `parallel`, and for a step that a user types or sends. */
-  prepareStep?(step: Step): Promise<void> | undefined;
+  prepareStep?(step: Step, scope: StepScope): Promise<void> | undefined;
   onStepBegin?(step: Step, scope: StepScope): void;
   /** Runs the step in the observer's own way. At most one observer has this. */
   aroundStep?(step: Step, scope: StepScope, dispatch: Dispatch): ReturnType<Dispatch>;

@@ -171,7 +171,7 @@ export class TimelineRunner {
     const holdersKnown = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
     if (holdersKnown) await holdersKnown;
     if (step.notBefore !== undefined) await this.waitUntil(step, step.notBefore);
-    const prepared = callInTurn(observers, (observer) => observer.prepareStep?.(step));
+    const prepared = callInTurn(observers, (observer) => observer.prepareStep?.(step, scope));
     if (prepared) await prepared;
     if (this.suspension) await this.suspension;
 

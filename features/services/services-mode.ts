@@ -25,7 +25,7 @@ import { observeIdleDiskFaults } from './faults/idle-faults.ts';
 import type { RealFaults } from './faults/real-faults.ts';
 import { failOnUnhealthyDependency } from './health/dependencies.ts';
 import { Recoveries } from './health/recoveries.ts';
-import { lastExitsObserver } from './live/last-exits.ts';
+import { PendingExits } from './live/pending-exits.ts';
 import { SentFaults } from './live/sent-faults.ts';
 import type { ClusterImages } from './members/containers/cluster-images.ts';
 import { observeDoubtfulKeys } from './members/containers/doubtful-keys.ts';
@@ -105,7 +105,7 @@ export function servicesMode(
 
       return compact([
         onNotice && new ProgressNotices(timelineRun, onNotice),
-        !timelineRun.mode.endsWithTimeline && lastExitsObserver(timelineRun, resources),
+        new PendingExits(timelineRun, resources),
         exits,
         ...stallObservers,
         outsideData,

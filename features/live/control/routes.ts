@@ -96,8 +96,12 @@ export class ControlRoutes {
   }
 
   async #step(request: IncomingMessage): Promise<RouteResponse> {
-    const body = await readBody(request);
-    const answer = await this.context.steps.submit(body);
+    const { steps } = this.context;
+    const body = await readBody(request).catch((error: Error) => {
+      steps.countFailure(error.message);
+      throw error;
+    });
+    const answer = await steps.submit(body);
     return { ...jsonResponse(answer), status: answer.passed ? 200 : 422 };
   }
 

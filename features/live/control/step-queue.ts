@@ -54,18 +54,18 @@ export class StepQueue {
 
       const answer = await pending;
       const { startMs = place.timeMs, endMs = startMs } = answer.step ?? {};
-      if (answer.failure) this.#countFailure(`${step.title}: ${answer.failure.message}`);
+      if (answer.failure) this.countFailure(`${step.title}: ${answer.failure.message}`);
       else this.passed.push({ node, startMs, endMs });
       return answer;
     } catch (error) {
-      if (error instanceof WrongStep) this.#countFailure(error.message);
+      if (error instanceof WrongStep) this.countFailure(error.message);
       throw error;
     } finally {
       release();
     }
   }
 
-  #countFailure(why: string): void {
+  countFailure(why: string): void {
     this.failures.set(why, (this.failures.get(why) ?? 0) + 1);
   }
 }

@@ -28,6 +28,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Containers } from './containers.ts';
 import { Executions } from './executions.ts';
+import { isExiting } from './exiting.ts';
 import { HealthMonitor } from './health-monitor.ts';
 import { InputPipe } from './input-pipe.ts';
 import { answerNetworkCall } from './network-calls.ts';
@@ -51,11 +52,14 @@ import { findUsedPaths } from './used-paths.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
 const DRAIN_MS = 1_000;
+/** How long a process may seem to be exiting. */
+const MAX_EXIT_MS = 1_000;
 const CHANNEL_CHECK_MS = 200;
 const CANNOT_START = 127;
 
 interface KeptProcess {
   readonly launch: Launch;
+  readonly pid: number;
   readonly tree: ProcessTree;
   readonly input: InputPipe | undefined;
   readonly output: OutputForwarder;
@@ -74,8 +78,8 @@ const executions = new Executions(containers, pipes);
  * The kills in progress. A new process waits for them, since it may need the ports and files of the killed processes.
  */
 let kills: Promise<unknown> = Promise.resolve();
-/** The reports of processes that have exited by themselves. */
-const exitReports = new Set<Promise<void>>();
+/** By id: the reports that are under way, of processes that have exited by themselves. */
+const exitReports = new Map<number, Promise<void>>();
 let isClosing = false;
 let markerCount = 0;
 
@@ -95,7 +99,7 @@ async function handle(request: KeeperRequest | InspectRequest | CloseRequest): P
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
-  } else if (request.kind === 'report-exits') await Promise.all(exitReports);
+  } else if (request.kind === 'report-exits') await Promise.all(request.ids.map(awaitBegunExit));
   else if (request.kind === 'receipt') processes.get(request.id)?.output.onReceipt();
   else if (request.kind === 'recheck') processes.get(request.id)?.monitor?.recheck(request.number);
   else if (request.kind === 'input') write(processes.get(request.id)?.input, request.input);
@@ -161,6 +165,7 @@ async function start(id: number, launch: Launch): Promise<void> {
       output,
       poller,
       monitor,
+      pid: shell.child.pid!,
       tree: new ProcessTree(marker, shell.child.pid),
       isStopping: false,
     });
@@ -207,14 +212,25 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   }
 }
 
+async function awaitBegunExit(id: number): Promise<void> {
+  const deadlineMs = performance.now() + MAX_EXIT_MS;
+  const isUnderWay = () => {
+    const kept = processes.get(id);
+    return kept && !kept.isStopping && !exitReports.has(id) && isExiting(kept.pid);
+  };
+
+  while (isUnderWay() && performance.now() < deadlineMs) await setTimeout(1);
+  await exitReports.get(id);
+}
+
 function watchExit(id: number, { stdout, stderr }: Shell, exit: Promise<Exit>): void {
   const closed = Promise.allSettled([once(stdout, 'close'), once(stderr, 'close')]);
   void exit.then(async (ended) => {
     const { isStopping } = processes.get(id)!;
     const report = reportExit(id, ended, closed);
-    if (!isStopping) exitReports.add(report);
+    if (!isStopping) exitReports.set(id, report);
     await report;
-    exitReports.delete(report);
+    exitReports.delete(id);
   });
 }
 

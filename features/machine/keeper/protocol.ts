@@ -154,8 +154,8 @@ export interface InspectRequest {
 export type KeeperRequest =
   | { readonly kind: 'start'; readonly id: number; readonly launch: Launch }
   | { readonly kind: 'input'; readonly id: number; readonly input: Input }
-  /** Done once the exits that have already happened are reported. */
-  | { readonly kind: 'report-exits' }
+  /** Done once the exits of these processes are reported, as far as they have begun. */
+  | { readonly kind: 'report-exits'; readonly ids: readonly number[] }
   | { readonly kind: 'receipt'; readonly id: number }
   | { readonly kind: 'recheck'; readonly id: number; readonly number: number }
   | { readonly kind: 'signal'; readonly id: number; readonly signal: Signal };

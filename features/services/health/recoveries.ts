@@ -11,6 +11,7 @@ import {
 } from '../../../core/simulator/host/outside/stand-ins.ts';
 import { checksOf } from '../../../core/timeline/assertions/check-needs.ts';
 import type { RunObserver } from '../../../core/timeline/observer.ts';
+import type { StepScope } from '../../../core/timeline/step-scope.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { RealFaults } from '../faults/real-faults.ts';
 import type { MemberStates } from '../members/member-states.ts';
@@ -63,8 +64,10 @@ export class Recoveries implements RunObserver {
   }
 
   /** A step with `within` waits for the answers itself, so that their time counts. */
-  prepareStep(step: Step): Promise<void> | undefined {
+  prepareStep(step: Step, { byHand }: StepScope): Promise<void> | undefined {
     if (!leaves(checksOf(step)).some(asksForReadiness)) return undefined;
+    // Whoever sends steps can also break a member with requests that the run does not see.
+    if (byHand) this.isDisturbed = true;
     return this.refresh({ awaitsAnswers: step.verb === 'expect' && !step.within });
   }
 

@@ -1,5 +1,6 @@
 /** What a client on this machine sees of a real member. A `wait` step is the time in which it must see nothing. */
 
+import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -7,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { serve } from '../../../../features/test-api/index.ts';
 import { play } from '../../../support/play.ts';
@@ -164,4 +166,32 @@ test('the steps that have passed are saved with their timing, and run as a scena
 
 test('real members need permission', async () => {
   await expect(serveEcho({ allowCommands: undefined })).rejects.toThrow('needs your permission');
+});
+
+test('an answer that cuts an upload off still arrives', async () => {
+  await using stack = await serveEcho();
+  // Unlike Node, Python reads on after a failed write.
+  const script = `
+import contextlib, socket
+for _ in range(30):
+    with socket.create_connection(("127.0.0.1", ${portOf(stack.address)})) as client:
+        with contextlib.suppress(OSError): client.sendall(b"refuse" * 500_000)
+        print(client.recv(2).decode(), end="")`;
+  const { stdout } = await promisify(execFile)('python3', ['-c', script]);
+  expect(stdout).toBe('no'.repeat(30));
+});
+
+test.each([
+  { fault: 'power-off', host: 'db', synced: true },
+  { fault: 'kill', process: 'Echo' },
+  { fault: 'stop', process: 'Echo' },
+])('a $fault right after a crash does not hide it', async (fault) => {
+  const stack = await serveEcho();
+  await stack.step(UP);
+  const client = await dial(stack.address);
+  client.write('crash\n');
+  await closed(client);
+
+  await stack.step(fault).catch(() => {});
+  await expect(stack.close()).rejects.toThrow('check/member-exited');
 });

@@ -28,6 +28,15 @@ function composeProject(files = {}) {
   return root;
 }
 
+test('a sent check does not rely on an old healthcheck, even before the first fault', async () => {
+  const check = "    healthcheck: { test: '[ ! -e /state/sick ]', interval: 1s, retries: 1000 }\n";
+  const root = composeProject({ 'compose.yaml': COMPOSE + check });
+  const lines = ":exec db sh -c ': >/state/sick'\n:expect cluster: whole\n";
+  expect((await quorate(['shell', 'compose.yaml', '--allow-commands'], {}, root, lines)).code).toBe(
+    1,
+  );
+});
+
 function openTerminal(words: string[], root: string) {
   const terminal = new RealTerminal([...words, '--allow-commands'], root);
   onTestFinished(() => terminal.close());
