@@ -5,9 +5,10 @@
  * would make a test runner skip its cleanup. Its process group is also all that must end with it.
  */
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { delimiter } from 'node:path';
+import type { Writable } from 'node:stream';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { connectString, portName } from '../../../features/live/gateway/endpoints.ts';
 import { sendSignal } from '../../../features/machine/keeper/process-tree.ts';
@@ -29,8 +30,8 @@ const FORWARDED_SIGNALS = [
 const SAME_REQUEST_MS = 200;
 const ABORT_GRACE_MS = 10_000;
 const HAS_GROUPS = process.platform !== 'win32';
-/** Its input ends when Quorate closes it, or is killed. */
-const END_GROUP_SCRIPT = 'read -r _; kill -s TERM -- "-$0"';
+/** Reads the id of a process group, and signals it once the input ends: when Quorate closes that, or is killed. */
+const END_GROUP_SCRIPT = 'read -r group || exit; read -r _; kill -s TERM -- "-$group"';
 
 export class UserCommand implements Guest {
   readonly isCommand = true;
@@ -52,6 +53,7 @@ export class UserCommand implements Guest {
     const env = { ...process.env, ...variablesOf(info) };
     using stack = new DisposableStack();
     for (const signal of HAS_GROUPS ? FORWARDED_SIGNALS : []) stack.use(this.forward(signal));
+    const watcher = HAS_GROUPS ? stack.adopt(startWatcher(), (input) => input.end()) : undefined;
 
     const child = spawn(program, args, { env, stdio: 'inherit', detached: HAS_GROUPS });
     if (child.pid === undefined) {
@@ -59,11 +61,11 @@ export class UserCommand implements Guest {
       throw new QuorateError('serve/cannot-run', { program, why });
     }
 
+    watcher?.write(`${child.pid}\n`);
     this.child = child;
     stack.defer(() => {
       this.child = undefined;
     });
-    if (HAS_GROUPS) stack.use(endGroupOnDisposal(child.pid));
     return statusOf((await once(child, 'exit')) as Exit).code;
   }
 
@@ -91,13 +93,10 @@ export class UserCommand implements Guest {
   }
 }
 
-/** The group is also ended if Quorate is killed. */
-function endGroupOnDisposal(leader: number): Disposable {
-  const watcher = spawn('/bin/sh', ['-c', END_GROUP_SCRIPT, `${leader}`], {
-    stdio: ['pipe', 'ignore', 'ignore'],
-    detached: true,
-  });
-  return { [Symbol.dispose]: () => watcher.stdin.end() };
+/** It starts before the command, which would otherwise be unwatched for that long. */
+function startWatcher(): Writable {
+  const stdio = ['pipe', 'ignore', 'ignore'] satisfies StdioOptions;
+  return spawn('/bin/sh', ['-c', END_GROUP_SCRIPT], { stdio, detached: true }).stdin!;
 }
 
 function variablesOf({ control, token, endpoints }: ServeInfo): NodeJS.ProcessEnv {

@@ -98,7 +98,7 @@ test('a signal reaches the command, which can still use the cluster', async () =
 });
 
 test('after SIGKILL, neither the command nor a file is left', async () => {
-  const served = serveWith('sleep 600 & echo ready; wait');
+  const served = serveWith('sleep 600 & step "wait: 1ms"; echo ready; wait');
   await waitForStdout(served, /ready/);
   served.child.kill('SIGKILL');
   // The command's child holds stdout open for as long as it lives.
