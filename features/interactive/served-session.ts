@@ -5,10 +5,8 @@ import { toPosixPath } from '../../core/base/util/paths.ts';
 import type { ScenarioReport } from '../../core/runner/scenario-report.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { isClusterName } from '../../core/scenario/named-clusters.ts';
-import { commandPrograms, OUTSIDE_HOST, rejectCommands } from '../../core/scenario/real-members.ts';
-import { isDistinctive } from '../../report/redaction/find-secrets.ts';
+import { commandPrograms, rejectCommands } from '../../core/scenario/real-members.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import { MembersChannel } from '../live/control/live-members.ts';
 import { SENT_SCENARIO_FILE, StepQueue } from '../live/control/step-queue.ts';
 import { loadProject } from '../project/load-project.ts';
 import {
@@ -19,10 +17,7 @@ import {
 import type { PortPlan } from '../serve/ports.ts';
 import { ServedRun, type ServeRequest } from '../serve/served-run.ts';
 import type { ServingThread } from '../serve/serving-thread.ts';
-import { findInputs } from '../services/inputs/inputs.ts';
-import { planPublishedPorts } from '../services/live/port-requests.ts';
-import { commandsRunner } from '../services/runner.ts';
-import { outsideSecrets, withoutSecrets } from '../services/secrets/output-secrets.ts';
+import type { ServedMembers } from '../services/live/served-members.ts';
 import type { ServedScenario } from './load-served.ts';
 import { timelineOf } from './sent-timeline.ts';
 import { formatSession } from './shell/session-text.ts';
@@ -33,35 +28,43 @@ export interface SessionOptions
   readonly isStrict: boolean;
   readonly hasTimeline: boolean;
   readonly keepLogs?: string | undefined;
+  readonly thread?: ServingThread;
 }
 
 /** The caller must have the user's permission to start real processes, and must have prepared their images. */
 export class ServedSession {
   readonly served: ServedRun;
   readonly steps: StepQueue;
-  readonly mask: SecretMask;
   readonly disabledInvariants: readonly DisabledInvariant[];
 
-  /** @throws QuorateError services/unsupported, serve/too-many-ports */
-  constructor(
+  /** @throws QuorateError services/unsupported, serve/too-many-ports, serve/cannot-publish */
+  static async start(loaded: ServedScenario, options: SessionOptions): Promise<ServedSession> {
+    const mask = new SecretMask(loaded.sources, loaded.scenario);
+    return new ServedSession(loaded, options, mask, await planMembers(loaded, options, mask));
+  }
+
+  private constructor(
     readonly loaded: ServedScenario,
     private readonly options: SessionOptions,
-    thread?: ServingThread,
+    readonly mask: SecretMask,
+    private readonly members: ServedMembers | undefined,
   ) {
-    const { scenario, registry, sources, seed } = loaded;
-    const { ports, isStrict, hasTimeline, keepLogs: _, ...listeners } = options;
-    const isReal = commandPrograms(scenario.cluster).length > 0;
-    this.mask = new SecretMask(sources, scenario);
+    const { scenario, registry, seed } = loaded;
+    const { ports, isStrict, hasTimeline, thread, keepLogs: _, ...settings } = options;
     this.disabledInvariants = findUncheckableInvariants(scenario, registry, ports);
 
     const request = {
-      ...listeners,
+      ...settings,
       ...ports,
-      ...(isReal && this.planMembers()),
+      ...(members && {
+        runner: members.runner,
+        members: members.channel,
+        withoutSecrets: members.withoutSecrets,
+      }),
       scenario: withoutInvariants(scenario, this.disabledInvariants),
       seed,
       // Real members are there to be tested, so even without a timeline the run claims that they behaved.
-      isStrict: hasTimeline || isReal ? isStrict : undefined,
+      isStrict: hasTimeline || members ? isStrict : undefined,
     };
     this.served = new ServedRun(request, thread);
     this.steps = new StepQueue({ served: this.served, cluster: scenario.cluster, registry });
@@ -74,14 +77,11 @@ export class ServedSession {
 
   /** The steps that were sent and have passed, as a scenario that is to be saved at this path. */
   formatScenario(path: string): string {
-    const { scenario, origin, loadOptions } = this.loaded;
+    const { origin, loadOptions } = this.loaded;
     const inProject = (file: string) => resolve(loadOptions.cwd!, file);
     const file = isClusterName(origin.file) ? origin.file : inProject(origin.file);
-    // A plain word such as `orders` is more likely a name than the private value that it equals.
-    const secrets =
-      this.served.members && outsideSecrets(scenario, findInputs(scenario), isDistinctive);
     const steps = timelineOf(this.steps.passed).map((step) => ({
-      step: secrets?.inData(step) ?? step,
+      step: this.members?.maskOfSteps.inData(step) ?? step,
     }));
     return formatSession(inProject(path), steps, { ...origin, file }, DISK_FILES);
   }
@@ -105,22 +105,19 @@ export class ServedSession {
     const kept = { scenario: { ...scenario, file }, chart: undefined, flags: [] };
     return completeFolder({ ...kept, report, mask: this.mask, loadFiles, served: { exitStatus } });
   }
+}
 
-  private planMembers(): Pick<ServeRequest, 'runner' | 'members' | 'withoutSecrets'> {
-    const { cluster } = this.loaded.scenario;
-    const { ports, recording, keepLogs } = this.options;
-    if (recording !== undefined) rejectCommands(cluster, 'a recording');
-    if (ports.neighbours?.length) rejectCommands(cluster, 'a cluster with neighbours');
+/** Undefined for a simulated cluster, which starts without that code. */
+async function planMembers(
+  { scenario }: ServedScenario,
+  { ports, recording, keepLogs }: SessionOptions,
+  mask: SecretMask,
+): Promise<ServedMembers | undefined> {
+  const { cluster } = scenario;
+  if (commandPrograms(cluster).length === 0) return undefined;
+  if (recording !== undefined) rejectCommands(cluster, 'a recording');
+  if (ports.neighbours?.length) rejectCommands(cluster, 'a cluster with neighbours');
 
-    const hasOutside = cluster.hosts.some(({ name }) => name === OUTSIDE_HOST);
-    const published = hasOutside ? planPublishedPorts(cluster, ports.memberForwards ?? []) : [];
-    const members = new MembersChannel();
-    const live = { channel: members.name, ports: published };
-    const secrets = new SecretMask(this.mask, outsideSecrets(this.loaded.scenario));
-    return {
-      members,
-      runner: commandsRunner(this.mask, { keepLogs, live }),
-      withoutSecrets: (data) => withoutSecrets(data, secrets),
-    };
-  }
+  const { planServedMembers } = await import('../services/live/served-members.ts');
+  return planServedMembers(scenario, { mask, forwarded: ports.memberForwards ?? [], keepLogs });
 }

@@ -103,7 +103,7 @@ export async function serve(
   const chosen =
     typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports ?? {} };
   const portOptions = { ...options, ...chosen, keyStore, trustStore };
-  const session = new ServedSession(loaded, {
+  const session = await ServedSession.start(loaded, {
     ports: planPorts(cluster, loaded.registry, portOptions),
     isStrict: true,
     hasTimeline: timeline !== undefined,

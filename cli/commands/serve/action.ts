@@ -73,8 +73,15 @@ export async function serveFile(file: string, flags: ServeFlags, guest?: Guest):
 
     const wanted = { ...flags, ...flags.port, clients: flags.client, neighbours: flags.neighbour };
     const ports = planPorts(scenario.cluster, registry, wanted);
-    const setting = { flags, isStrict, ports, thread, interruption, guest };
-    return await new Service(loaded, setting).serve();
+    const service = await Service.start(loaded, {
+      flags,
+      isStrict,
+      ports,
+      thread,
+      interruption,
+      guest,
+    });
+    return await service.serve();
   } finally {
     await thread.close();
   }

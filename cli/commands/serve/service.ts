@@ -26,32 +26,32 @@ interface ServiceSettings {
 }
 
 export class Service {
-  private readonly session: ServedSession;
   private readonly output: ServeOutput;
   private control: ControlServer | undefined;
   private hasEnded = false;
 
-  constructor(
-    loaded: ServedScenario,
+  static async start(loaded: ServedScenario, settings: ServiceSettings): Promise<Service> {
+    const { flags, isStrict, ports, thread } = settings;
+    const session = await ServedSession.start(loaded, {
+      ...{ ports, isStrict, thread },
+      hasTimeline: flags.timeline !== undefined,
+      executor: flags.executor,
+      recording: flags.record,
+      keepLogs: flags.keepLogs,
+      onStep: (step) => service.output.onStep(step),
+      onWeb: () => service.output.onWeb(),
+      onNotice: (notice) => service.output.onNotice(notice),
+    });
+    const service: Service = new Service(session, settings);
+    return service;
+  }
+
+  private constructor(
+    private readonly session: ServedSession,
     private readonly settings: ServiceSettings,
   ) {
-    const { flags, isStrict, ports, thread, interruption, guest } = settings;
-    this.session = new ServedSession(
-      loaded,
-      {
-        ports,
-        isStrict,
-        hasTimeline: flags.timeline !== undefined,
-        executor: flags.executor,
-        recording: flags.record,
-        keepLogs: flags.keepLogs,
-        onStep: (step) => this.output.onStep(step),
-        onWeb: () => this.output.onWeb(),
-        onNotice: (notice) => this.output.onNotice(notice),
-      },
-      thread,
-    );
-    this.output = new ServeOutput(this.session, flags, guest);
+    const { flags, interruption, guest } = settings;
+    this.output = new ServeOutput(session, flags, guest);
 
     const { served } = this.session;
     void served.timelinePassed.then((result) => this.output.onTimelinePassed(result));
@@ -59,6 +59,7 @@ export class Service {
       this.hasEnded = true;
     });
     interruption.onSignal = () => void served.stop();
+    if (interruption.signal) interruption.onSignal();
   }
 
   /** Returns the exit code. */
