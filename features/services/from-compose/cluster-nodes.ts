@@ -12,7 +12,7 @@ import { HOST_NAME_PATTERN } from '../../../core/scenario/validate/hosts.ts';
 import { HOST_KEYS } from '../../../core/scenario/validate/program-image.ts';
 import type { ComposeHost } from './attachments.ts';
 import type { ProgramGroup } from './programs.ts';
-import type { Plain, PlannedService, Reading } from './service.ts';
+import { type Plain, type PlannedService, type Reading, volumesOfClient } from './service.ts';
 import { formatMillis, patienceMsOf } from './start-order.ts';
 
 /** The additions that apply to one service, although others share its program. */
@@ -100,11 +100,8 @@ function clientOf(
   return { entry, image, compose: { services: {}, elsewhere: asClient(settings) } };
 }
 
-/** A client needs the service's variables, and the files with its passwords, but none of its data. */
-function asClient({ name, user, workdir, variables, volumes }: ServiceSettings): ServiceSettings {
-  const granted = volumes.filter(
-    ({ inline, isReadOnly, source, store }) => inline || (isReadOnly && source && !store),
-  );
+function asClient(settings: ServiceSettings): ServiceSettings {
+  const { name, user, workdir, variables } = settings;
   return {
     name,
     entrypoint: undefined,
@@ -113,7 +110,7 @@ function asClient({ name, user, workdir, variables, volumes }: ServiceSettings):
     workdir,
     envFiles: [],
     variables,
-    volumes: granted,
+    volumes: volumesOfClient(settings),
   };
 }
 

@@ -6,6 +6,7 @@
 import { join, posix } from 'node:path';
 import { parse } from 'yaml';
 import { unique } from '../../../core/base/util/lists.ts';
+import type { ServiceSettings } from '../../../core/plugin/declarations/containers.ts';
 import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import { starterCluster } from '../starters.ts';
 import type { RemarkCode } from './remarks.ts';
@@ -16,6 +17,7 @@ import {
   type PlannedService,
   type Reading,
   repositoryName,
+  volumesOfClient,
 } from './service.ts';
 
 export interface Members {
@@ -80,6 +82,10 @@ const ETCD: KnownService = {
 
 const REDIS_PORT = /(?:(?:--|^)port |REDIS_PORT_NUMBER=)(\d+)/m;
 
+/** `save ""` with no later `save`. In a command that is a list, the empty word leaves only blanks. */
+const NO_SNAPSHOTS = /(?:--|^)save +(?:""|''|(?=$| +[^\s\d"']))(?!.*(?:--|^)save +["']?\d)/ms;
+const APPEND_ONLY = /appendonly\W+yes/i;
+
 const SENTINEL: KnownService = {
   program: 'Sentinel',
   image: /^redis(-sentinel)?$/,
@@ -112,24 +118,40 @@ const REDIS: KnownService = {
       return 'not-replicated';
 
     const { states, standing, workload } = starter('redis').Redis as Record<string, Plain>;
-    const withoutWait = { run: 'Cli -e -h ${{ server }} sadd quorate_items ${{ value }}' };
-    const operations = { ...(workload!.operations as Plain), ...(isAlone && { add: withoutWait }) };
+    const operations = redisOperations(workload!.operations as Plain, isAlone);
+    const isCache = texts.every((text) => NO_SNAPSHOTS.test(text) && !APPEND_ONLY.test(text));
     const login = password ? ['--no-auth-warning', '-a', password] : [];
     const client = joinCommand(['redis-cli', '-p', port, ...login]);
     return {
       keys: { poll: { command: `${client} info replication` }, states, standing },
       leaderState: 'master',
-      workload: { ...workload, operations },
+      ...(isCache ? { remark: 'cache' } : { workload: { ...workload, operations } }),
       clients: { Cli: { entrypoint: client } },
     };
   },
 };
 
+/** They describe the answers, since `redis-cli` exits with 0 after an error, and has had `-e` only since 6.2. */
+function redisOperations({ add }: Plain, isAlone: boolean): Plain {
+  const send = (command: string) => `Cli -h \${{ server }} ${command}`;
+  const withoutWait = {
+    run: send('sadd quorate_items ${{ value }}'),
+    ok: { text: { matches: '^1$' } },
+  };
+  return {
+    add: isAlone ? withoutWait : add,
+    read: { run: send('smembers quorate_items'), unknown: { text: { matches: '^[A-Z]' } } },
+  };
+}
+
+/** As in the image's entrypoint, each variable may instead name a file, with `_FILE`. */
+const POSTGRES_VARIABLES = ['POSTGRES_USER', 'POSTGRES_PASSWORD', 'POSTGRES_DB'];
+
 const POSTGRES: KnownService = {
   program: 'Postgres',
   image: /^postgres$/,
   server: /(^|[\s/;])postgres(\s+-|\s*$|\s*["';\n])/,
-  obstacles: { login: /POSTGRES_\w+_FILE|POSTGRESQL_/, quiet: /logging_collector\W+on/ },
+  obstacles: { login: /POSTGRESQL_/, quiet: /logging_collector\W+on/ },
   setUp({ services, texts }) {
     const port = commonValue(texts, /(?:PGPORT=|-c port=|^port = )(\d+)/m, '5432');
     if (port === undefined) return 'several-ports';
@@ -140,9 +162,15 @@ const POSTGRES: KnownService = {
     const [primary, another] = hostNames(primaries);
     if (primary === undefined || another !== undefined) return 'not-replicated';
 
+    const { settings } = primaries[0]!;
+    const inFiles = POSTGRES_VARIABLES.filter((name) => settings.variables[`${name}_FILE`]);
+    if (!inFiles.every((name) => canClientRead(settings.variables[`${name}_FILE`]!, settings)))
+      return 'login';
+
     const { states, standing, workload } = starter('postgres').Postgres!;
     const login = `-U "\${POSTGRES_USER:-postgres}" -d "\${POSTGRES_DB:-postgres}" -p ${port}`;
-    const script = `PGPASSWORD=$POSTGRES_PASSWORD exec psql ${login} -XqAt "$@"`;
+    const reading = inFiles.map((name) => `${name}=$(cat "$${name}_FILE"); `).join('');
+    const script = `${reading}PGPASSWORD=$POSTGRES_PASSWORD exec psql ${login} -XqAt "$@"`;
     return {
       keys: { states, standing },
       leaderState: 'primary',
@@ -257,6 +285,10 @@ export function describingText(service: PlannedService, { project }: Reading): s
     pair[1] === null ? [] : pair.join('='),
   );
   return [line, ...assignments, ...unique(files).map(withoutComments)].join('\n');
+}
+
+function canClientRead(path: string, settings: ServiceSettings): boolean {
+  return volumesOfClient(settings).some(({ target }) => `${path}/`.startsWith(`${target}/`));
 }
 
 function withoutComments(text: string): string {

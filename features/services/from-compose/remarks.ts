@@ -22,6 +22,7 @@ const WORDINGS = {
   login: `${NO_WORKLOAD} Quorate does not know how to log in`,
   sharded: `${NO_WORKLOAD} they are sharded`,
   quiet: `${NO_WORKLOAD} their output would not show who leads`,
+  cache: 'gets no workload, since it is set up to keep nothing on its disk',
   'other-workload': 'gets no workload, since a cluster has only one',
   initiated: 'is initiated by the setup, since no service does that',
 } as const;

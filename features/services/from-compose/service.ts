@@ -47,6 +47,13 @@ export function argvOfService({
   return [...entrypoint, ...command];
 }
 
+/** A client needs the files with the service's passwords, but none of its data. */
+export function volumesOfClient({ volumes }: ServiceSettings): ServiceSettings['volumes'] {
+  return volumes.filter(
+    ({ inline, isReadOnly, source, store }) => inline || (isReadOnly && source && !store),
+  );
+}
+
 /** Returns `etcd` for `quay.io/coreos/etcd:v3.5.21`. */
 export function repositoryName(image: string): string {
   return image.replace(/@.*/, '').replace(/.*\//, '').replace(/:.*/, '');

@@ -285,6 +285,13 @@ test.each<[object, string]>([
   [{ a: { image: 'postgres' }, b: { image: 'postgres' } }, 'nothing shows that they replicate'],
   [{ a: { image: 'redis', command: '--tls-port 1' } }, 'they use TLS'],
   [{ a: { image: 'redis', command: '--requirepass $UNSET --save 1' } }, 'how to log in'],
+  [{ a: { image: 'redis', command: '--save "" --appendonly no' } }, 'keep nothing'],
+  [{ a: { image: 'redis', command: ['redis-server', '--save', ''] } }, 'keep nothing'],
+  [{ a: { image: 'redis', command: `sh -c "redis-server --save ''"` } }, 'keep nothing'],
+  [
+    { a: { image: 'postgres', environment: { POSTGRES_PASSWORD_FILE: '/built/in' } } },
+    'how to log in',
+  ],
   [{ a: { image: 'etcd:1' }, b: { image: 'etcd:2' } }, 'different images'],
   [
     {
@@ -297,6 +304,32 @@ test.each<[object, string]>([
   const { stdout } = await read(services);
   expect(stdout).toContain(why);
   expect(stdout).not.toContain('writes.yaml');
+});
+
+test.each([
+  '--save "" --appendonly yes',
+  '--save "" --save 60 1',
+  'sh -c "redis-server --save  60 1"',
+])('a Redis with `%s` is no cache, and its client needs no recent option', async (command) => {
+  const { cluster } = await read({ a: { image: 'redis:5.0', command } });
+  const workload = JSON.stringify(cluster.programs![0]!.workload);
+  expect(workload).toContain('smembers');
+  expect(workload).not.toContain(' -e ');
+});
+
+test('behind a cache, a PostgreSQL with its password in a secret gets the workload', async () => {
+  const services = {
+    cache: { image: 'redis', command: '--save ""' },
+    db: {
+      image: 'postgres',
+      environment: { POSTGRES_PASSWORD_FILE: '/run/secrets/p' },
+      secrets: ['p'],
+    },
+  };
+  const compose = stringify({ services, secrets: { p: { file: './p.txt' } } });
+  const { stdout, cluster } = await read(compose, { 'p.txt': 'example-password\n' });
+  expect(stdout).toContain('(postgres, leader check, workload)');
+  expect(JSON.stringify(cluster.programs)).toContain('POSTGRES_PASSWORD=$(cat');
 });
 
 test('imports Hadoop for the simulator, but runs ZooKeeper beside another service', async () => {
