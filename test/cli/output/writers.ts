@@ -110,6 +110,11 @@ export const WRITERS: readonly Writer[] = [
     '--record',
     'out/recording',
   ),
+  withFlag(
+    { command: 'serve cluster.yaml --no-control', isServer: true, input: 'cluster.yaml' },
+    '--save',
+    'out/sent.yaml',
+  ),
   { declared: 'init directory', command: 'init out', input: 'lab.yaml', again: 'refuses' },
   {
     declared: 'init directory',
@@ -158,5 +163,5 @@ export const OTHER_DECLARATIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   'name no file': ['assess --no-cache', 'ui --homework'],
   'exist to edit the file': ['run --update', 'conf --force', 'compare --save'],
-  'share `createLogDirectory` with `run`': ['compare --keep-logs'],
+  'share `createLogDirectory` with `run`': ['compare --keep-logs', 'serve --keep-logs'],
 };
