@@ -39,7 +39,7 @@ test('`serve` keeps running if stdout is closed', async () => {
   const serving = start(['serve', CLUSTER]);
   const opening = await waitForStdout(serving, /http:.*\n/);
   serving.child.stdout!.destroy();
-  const [control = ''] = /http:[\w.:/]+/.exec(opening) ?? [];
+  const [control = ''] = /http:\S+/.exec(opening) ?? [];
   await type(control);
   await type(control);
   serving.child.kill('SIGTERM');

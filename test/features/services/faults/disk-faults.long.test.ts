@@ -8,6 +8,7 @@ import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts'
 import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
 import { quorate } from '../../../support/cli.ts';
 import { play } from '../../../support/play.ts';
+import { scratchDirectory } from '../../../support/scratch.ts';
 import { lacksDisks } from '../../machine/disk/support.ts';
 import { IDLE, TWO } from '../support.ts';
 
@@ -43,7 +44,9 @@ function clusterWith(more: object = {}) {
 }
 
 async function run(timeline: readonly object[], cluster: object = {}) {
-  return (await play({ cluster: clusterWith(cluster), timeline }, { allowCommands: true })).result;
+  // In the repository, files that other tests write and read would count as the members' data.
+  const options = { allowCommands: true, folder: scratchDirectory() };
+  return (await play({ cluster: clusterWith(cluster), timeline }, options)).result;
 }
 
 async function diskNotes(timeline: readonly object[], cluster: object = {}) {

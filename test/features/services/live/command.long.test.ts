@@ -19,8 +19,10 @@ function serveWith(script: string, flags: string[] = [], files = {}) {
   return { ...started, root, leftovers: () => globSync('tmp/quorate*', { cwd: root }) };
 }
 
+const TOLERATE_STALLS =
+  'without: { warning: check/machine-too-slow, because: other tests run too }';
 const timelineOf = (steps: string) => ({
-  't.yaml': `cluster: ./cluster.yaml\ntimeline: [${steps}]\n`,
+  't.yaml': `cluster: ./cluster.yaml\n${TOLERATE_STALLS}\ntimeline: [${steps}]\n`,
 });
 
 test('the command owns stdout and the exit status, and the logs are kept', async () => {
@@ -140,9 +142,12 @@ test.each([
 
 test('a timeline can name the outside, and its last check outlasts the command', async () => {
   const steps =
-    '{ fault: partition, between: [outside, db], for: 1s }, { expect: { count: up Echo, is: 1 }, for: 3s }';
-  const { code, stderr } = await serveWith('say hello', ['--timeline', 't.yaml'], timelineOf(steps))
-    .ended;
+    '{ fault: partition, between: [outside, db], for: 1s }, { expect: { count: up Echo, is: 1 }, for: 4s }';
+  const { code, stderr } = await serveWith(
+    'step "wait: 2s"',
+    ['--timeline', 't.yaml'],
+    timelineOf(steps),
+  ).ended;
   expect(stderr).toContain('The timeline has passed');
   expect(code).toBe(0);
 });

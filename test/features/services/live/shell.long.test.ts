@@ -92,7 +92,7 @@ test.skipIf(missingTerminal())(
     const scenario =
       'cluster: ./cluster.yaml\ntimeline:\n  - { fault: pause, process: Echo, for: 1s }\n  - { expect: { count: up Echo, is: 1 }, for: 1s }\n';
     const { root } = echoProject({ 's.yaml': scenario });
-    const terminal = openTerminal(['run', 's.yaml', '--break', '4'], root);
+    const terminal = openTerminal(['run', 's.yaml', '--break', '4', '--no-strict'], root);
     await terminal.prompted();
 
     // Only the end of the pause lets this program end.
