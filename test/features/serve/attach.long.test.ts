@@ -42,7 +42,8 @@ test('commands run on the hosts, programs keep the keyboard, and faults take eff
   expect(stdout).toContain('fault: kill, process: zookeeper');
   expect(stdout).toMatch(/^\d+\.\d{3} s have passed since/m);
   expect(stdout).toContain(':heal [all | name]');
-  expect(stdout).not.toMatch(/:undo|:save|never/);
+  expect(stdout).toContain(':save lab.yaml');
+  expect(stdout).not.toMatch(/:undo|:exec|never/);
 });
 
 test('a failed step is reported, and sets the exit code to 1', async () => {

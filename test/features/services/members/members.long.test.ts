@@ -190,8 +190,8 @@ describe('no command is started', () => {
     [['run', '--allow-commands', '--why'], 2, '`Member` is a real process, which `--why`'],
     [['explore'], 2, 'needs your permission'],
     [['assess'], 2, 'which `quorate assess`'],
-    [['serve'], 2, 'which `quorate serve` does not'],
-    [['shell'], 2, '`Member` is a real process'],
+    [['serve'], 2, 'needs your permission'],
+    [['shell'], 2, 'needs your permission'],
     [['validate'], 0, 'no problems'],
   ])('by %j', async ([command, ...flags], exit, text) => {
     const { code, stdout, stderr } = await quorate([command!, file, ...flags], {}, folder);
