@@ -92,7 +92,7 @@ export function examples(): Example[] {
     },
     {
       shows: 'a note of another rule does not replace this one',
-      earlier: [{ kind: 'trigger-at-real-write', host: 'm1' }],
+      earlier: [{ kind: 'trigger-at-real-call', host: 'm1', call: 'write' }],
       observation: attempt,
       gives: { says: 'tore no write' },
     },

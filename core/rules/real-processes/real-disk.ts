@@ -14,8 +14,8 @@ import { isAboutTraffic } from './missed-effect.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
-    /** A fault has its trigger at a `write` call of a real process. */
-    'trigger-at-real-write': { host: string };
+    /** A fault has its trigger at a system call of a real process. */
+    'trigger-at-real-call': { host: string; call: string };
     /** A fault or an unsynced power failure has hit the isolated disk of a real process. */
     'isolated-disk-hit': { host: string; hasWritten: boolean };
     /** Without isolated disks, a power failure has hit a host on which only a real client has used the data directory. */
@@ -57,10 +57,10 @@ export const realDisk: Rule = {
         msg`[set-clock-elsewhere] Set the clock of a host that runs no real process.`,
       ),
 
-    'trigger-at-real-write': ({ host }) =>
+    'trigger-at-real-call': ({ host, call }) =>
       inStep(
         host,
-        msg`[writes-not-seen] fires this trigger after it has printed a line, because its writes are not seen`,
+        msg`[calls-not-seen] cannot fire this trigger, because its \`${call}\` calls are not seen`,
         msg`[trigger-on-printed] Use \`after: { event: node/printed }\`, with the \`text\` to wait for.`,
       ),
 
@@ -134,9 +134,9 @@ export function examples(): Example[] {
       gives: 'nothing',
     },
     {
-      shows: 'a trigger at its writes',
-      observation: { kind: 'trigger-at-real-write', host: 'm1' },
-      gives: { says: 'its writes are not seen' },
+      shows: 'a trigger at one of its calls',
+      observation: { kind: 'trigger-at-real-call', host: 'm1', call: 'fsync' },
+      gives: { says: 'its `fsync` calls are not seen' },
     },
     {
       shows: 'the service keeps its data elsewhere',

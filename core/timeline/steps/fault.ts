@@ -33,7 +33,7 @@ import { HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { INSTANT_US } from '../watch/durations.ts';
 import { failOnHungStart } from './hanging.ts';
-import { checkMissedEffects, observeWriteTrigger } from './missed-effects.ts';
+import { checkMissedEffects, observeUnseenTrigger } from './missed-effects.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 import { untilTearableWrite } from './tearable-write.ts';
 
@@ -300,7 +300,7 @@ function arm(
 
   const actions = planned.filter(({ host }) => host === triggerHost).map(({ control }) => control);
   const target = targetProcess(actions);
-  observeWriteTrigger(running, triggerHost, target.pid);
+  observeUnseenTrigger(running, triggerHost, target.pid);
   registerAsArmed(running, fault, triggerHost);
   recordFault(running, planner, handle);
 

@@ -47,22 +47,25 @@ export function checkMissedEffects(
   });
 }
 
+/** The calls that a stand-in repeats for its real process, when that talks to a simulated host or ends. */
+const REPEATED_CALLS = ['connect', 'listen', 'send', 'close', 'exit'];
+
 /**
- * Observes a trigger at the writes of a real process. They are not seen, so it fires when the process that stands in for it
- * copies a line to the log. `pid` is undefined if any process of the host can fire it.
+ * Observes a trigger at any other call of a real process. That is not seen, so the trigger never fires, or fires at the
+ * stand-in's own call, as when it copies a line to the log. `pid` is undefined if any process of the host can fire it.
  */
-export function observeWriteTrigger(
+export function observeUnseenTrigger(
   { context: { observe, scenario, view }, step }: RunningStep<'fault'>,
   host: string,
   pid: number | undefined,
 ): void {
   const { subject } = step.armed!;
-  if (!('call' in subject) || subject.call !== 'write') return;
+  if (!('call' in subject) || REPEATED_CALLS.includes(subject.call)) return;
 
   const isReal = commandPrograms(scenario.cluster)
     .flatMap(({ name }) => view.running(name))
     .some((process) => process.host === host && (pid ?? process.pid) === process.pid);
-  if (isReal) observe({ kind: 'trigger-at-real-write', host }, step);
+  if (isReal) observe({ kind: 'trigger-at-real-call', host, call: subject.call }, step);
 }
 
 function reject(

@@ -282,3 +282,15 @@ test.each([{ 'file-system': 'posix' }, { 'relies-on-syncfs': true }])(
     await expect(run([{ wait: '1s' }], simulated)).rejects.toThrow(/cluster\/service-disk-option/);
   },
 );
+
+test('a trigger at a call that is not seen proves nothing, even with `if possible`', async () => {
+  const kill = {
+    fault: 'kill',
+    process: 'Member',
+    host: 's1',
+    after: { call: 'fsync' },
+    'if possible': true,
+  };
+  const notes = await diskNotes([kill, { wait: '10ms' }], { disk: { isolated: false } });
+  expect(notes).toEqual(['check/real-disk']);
+});

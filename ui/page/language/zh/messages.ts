@@ -1981,7 +1981,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'torn-keeps-earlier-writes': '`torn` 会保留被撕裂的那次写入之前的写入',
   'synced-leaves-nothing': '`synced` 不会留下未同步的数据',
   'holds-no-recipe-lock': '{1} 既不是 `lock-user`，也不是 `master-candidate`',
-  'writes-not-seen': '会在打印一行之后才触发该故障，因为它的写操作不可见',
+  'calls-not-seen': '无法触发该故障，因为它的 `{1}` 调用不可见',
   'trigger-on-printed': '请使用 `after: { event: node/printed }`，并用 `text` 指定要等待的内容。',
 
   // Results of several hosts
