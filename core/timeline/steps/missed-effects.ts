@@ -47,12 +47,15 @@ export function checkMissedEffects(
   });
 }
 
-/** The calls that a stand-in repeats for its real process, when that talks to a simulated host or ends. */
-const REPEATED_CALLS = ['connect', 'listen', 'send', 'close', 'exit'];
+/** The calls that a stand-in repeats for its real process, but only when that talks to a simulated host. */
+const NETWORK_CALLS = ['connect', 'listen', 'send', 'close'];
 
 /**
- * Observes a trigger at any other call of a real process. That is not seen, so the trigger never fires, or fires at the
- * stand-in's own call, as when it copies a line to the log. `pid` is undefined if any process of the host can fire it.
+ * Observes a trigger at a call of a real process that may go unseen. Such a trigger never fires, or fires at the stand-in's
+ * own call, as when it copies a line to the log. `pid` is undefined if any process of the host can fire it.
+ *
+ * An exit is always seen. A trigger at a network call must fire for the run to pass, unless it has `if possible`. Then a
+ * `connect` to another real process, which is not seen, would look like one that was never made.
  */
 export function observeUnseenTrigger(
   { context: { observe, scenario, view }, step }: RunningStep<'fault'>,
@@ -60,7 +63,8 @@ export function observeUnseenTrigger(
   pid: number | undefined,
 ): void {
   const { subject } = step.armed!;
-  if (!('call' in subject) || REPEATED_CALLS.includes(subject.call)) return;
+  if (!('call' in subject) || subject.call === 'exit') return;
+  if (NETWORK_CALLS.includes(subject.call) && !step.orSkip) return;
 
   const isReal = commandPrograms(scenario.cluster)
     .flatMap(({ name }) => view.running(name))

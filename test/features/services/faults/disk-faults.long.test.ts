@@ -283,14 +283,17 @@ test.each([{ 'file-system': 'posix' }, { 'relies-on-syncfs': true }])(
   },
 );
 
-test('a trigger at a call that is not seen proves nothing, even with `if possible`', async () => {
-  const kill = {
-    fault: 'kill',
-    process: 'Member',
-    host: 's1',
-    after: { call: 'fsync' },
-    'if possible': true,
-  };
-  const notes = await diskNotes([kill, { wait: '10ms' }], { disk: { isolated: false } });
-  expect(notes).toEqual(['check/real-disk']);
-});
+test.each(['fsync', 'connect', 'send'])(
+  'an optional trigger at a real `%s` proves nothing',
+  async (call) => {
+    const kill = {
+      fault: 'kill',
+      process: 'Member',
+      host: 's1',
+      after: { call },
+      'if possible': true,
+    };
+    const notes = await diskNotes([kill, { wait: '10ms' }], { disk: { isolated: false } });
+    expect(notes).toEqual(['check/real-disk']);
+  },
+);
