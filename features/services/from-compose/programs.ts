@@ -3,13 +3,8 @@
 import { groupBy, unique } from '../../../core/base/util/lists.ts';
 import { builtInPluginOf } from '../../../core/plugin/loading/reserved.ts';
 import { SELECTOR_KEYWORDS } from '../../../core/plugin/matchers/selector.ts';
-import {
-  describingText,
-  findKnownService,
-  type KnownService,
-  type KnownSetup,
-  setUpKnownService,
-} from './known-services.ts';
+import { describingText, findKnownService, setUpKnownService } from './known/recognise.ts';
+import type { KnownService, KnownSetup } from './known/setup.ts';
 import { freeName, type PlannedService, type Reading, repositoryName } from './service.ts';
 
 /** A role of this name would take the selector `each member`. */

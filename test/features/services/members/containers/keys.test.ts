@@ -6,7 +6,7 @@ import { syntheticSpan, toSourceNode } from '../../../../../core/scenario/load/p
 import { loadScenarios } from '../../../../../core/scenario/load-scenarios.ts';
 import { splitCommand } from '../../../../../core/scenario/validate/command-words.ts';
 import { copyScenarioSection } from '../../../../../features/explore/copy-scenario.ts';
-import { joinCommand } from '../../../../../features/services/from-compose/known-services.ts';
+import { joinCommand } from '../../../../../features/services/from-compose/known/setup.ts';
 import { tempProject } from '../../../../support/temp-project.ts';
 
 async function problemsOf(program: object, network: object = {}) {
