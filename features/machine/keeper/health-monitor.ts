@@ -27,8 +27,13 @@ const READY_TICK_MS = 500;
 const SETTLE_MS = 10_000;
 /** The least pause before a check that is not on Docker's schedule. */
 const RETRY_MS = 500;
-/** After a pass, the pause is this many times the check's own time, so that an expensive one leaves the CPU to others. */
-const REST_FACTOR = 3;
+/**
+ * A pause is this many times the duration of the check before it, so that an expensive one leaves the CPU to others. A
+ * check that starts Node takes 150 ms, and even a look at the ports walks the kernel's table of all connections.
+ */
+const REST_FACTOR = 15;
+/** A slow check may have waited for its member, and cost nothing. */
+const MAX_REST_MS = { afterPass: 5_000, afterFailure: 1_500, afterLook: 500 };
 const MAX_REASON_LENGTH = 200;
 
 type Check = NonNullable<Health['check']>;
@@ -61,14 +66,16 @@ export class HealthMonitor {
     let last: HealthChange | undefined;
 
     while (!this.isStopped) {
+      const lookedMs = performance.now();
       if (ports.length > 0) this.lookAtPorts();
+      const tickMs = restAfter(lookedMs, TICK_MS, MAX_REST_MS.afterLook);
       if (check) await this.checkIfDue(check);
       else this.judgePorts();
 
       const change = { report: this.report, servedPorts: this.servedPorts };
       if (!this.isStopped && !isSameJson(change, last)) onChange(change);
       last = change;
-      await this.pause();
+      await this.pause(tickMs);
     }
   }
 
@@ -103,11 +110,12 @@ export class HealthMonitor {
     return this.probe !== undefined && this.rechecks.asked > 0;
   }
 
-  private pause(): Promise<void> {
+  private pause(tickMs: number): Promise<void> {
     const { status, health } = this;
-    const isCalm = ['healthy', 'unchecked'].includes(status) && !this.isWatched;
-    const untilCheckMs = health.check ? this.scheduledMs - performance.now() : Infinity;
-    const pauseMs = Math.min(isCalm ? READY_TICK_MS : TICK_MS, untilCheckMs);
+    const isCalm = ['healthy', 'unchecked'].includes(status);
+    const dueMs = Math.min(this.scheduledMs, isCalm && this.isWatched ? this.retryMs : Infinity);
+    const untilCheckMs = health.check ? dueMs - performance.now() : Infinity;
+    const pauseMs = Math.min(isCalm ? READY_TICK_MS : tickMs, untilCheckMs);
 
     return new Promise((resolve) => {
       this.wake = resolve;
@@ -169,10 +177,9 @@ export class HealthMonitor {
     const answer = await this.probe!.ask(check.timeoutMs);
     rechecks.answered = asked;
 
-    const endedMs = performance.now();
-    const restMs = Math.max(RETRY_MS, (endedMs - beganMs) * REST_FACTOR);
+    const maxRestMs = MAX_REST_MS[answer.outcome === 'answered' ? 'afterPass' : 'afterFailure'];
     if (rechecks.asked === asked)
-      this.retryMs = endedMs + (answer.outcome === 'answered' ? restMs : RETRY_MS);
+      this.retryMs = performance.now() + restAfter(beganMs, RETRY_MS, maxRestMs);
 
     if (answer.outcome === 'answered') this.onPass();
     else {
@@ -203,6 +210,10 @@ export class HealthMonitor {
   private isInStartPeriod({ startPeriodMs }: Check, atMs: number): boolean {
     return this.status === 'starting' && atMs - this.startMs < startPeriodMs;
   }
+}
+
+function restAfter(beganMs: number, minMs: number, maxMs: number): number {
+  return Math.min(maxMs, Math.max(minMs, (performance.now() - beganMs) * REST_FACTOR));
 }
 
 function describeFailure({ outcome, text }: PollAnswer): string {
