@@ -15,8 +15,11 @@ import type { ScenarioReport } from '../../../report/reporter.ts';
 import { describeDiscarded, hasOtherFinding } from './retry-stalled.ts';
 import type { RunSettings } from './settings.ts';
 
-/** The start of any cluster can keep a small machine busy for less. */
-const LASTING_OVERLOAD_SECONDS = 3;
+/**
+ * A few slow seconds can make a member miss a timeout. To hide a failure, they must delay it beyond the end of the run,
+ * and the start of a database alone can keep a small machine busy for several.
+ */
+const LASTING_OVERLOAD_SECONDS = { failure: 3, pass: 10 };
 
 /** Returns the note for the run that must replace this one, or undefined if this one counts. */
 export function noteOnDisturbance(
@@ -59,7 +62,7 @@ function mayHaveBeenSlowed(
 ): boolean {
   const { failure, realProcesses } = report;
   if (failure && hasWrongHistory(report, failure)) return false;
-  if (overloadSeconds >= LASTING_OVERLOAD_SECONDS) return true;
+  if (overloadSeconds >= LASTING_OVERLOAD_SECONDS[failure ? 'failure' : 'pass']) return true;
   if (hasOtherFinding(report, isStrict)) return false;
 
   const { isRepeatable = false, hasFailedByTiming = false } = realProcesses ?? {};

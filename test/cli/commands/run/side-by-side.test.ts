@@ -84,8 +84,8 @@ test.each([
   ['missed deadline', 1, false],
   ['wrong answer', 2, true],
   ['wrong answer', 3, false],
-  ['pass', 2, true],
-  ['pass', 3, false],
+  ['pass', 9, true],
+  ['pass', 10, false],
   ['lost write', 60, true],
 ] as const)('does a %s count after %i s of overload? %s', (outcome, overloadSeconds, counts) => {
   const settings = { isStrict: true };
