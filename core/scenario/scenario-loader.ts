@@ -5,7 +5,13 @@ import { collectInto, problem } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../plugin/values/source.ts';
 import { ClusterLoader, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
 import { withStatedTiming } from './default-timing.ts';
-import { cellTitle, matrixAxisValues, mergeProblems, readMatrix } from './expand/matrix.ts';
+import {
+  cellTitle,
+  matrixAxisValues,
+  mergeProblems,
+  readMatrix,
+  withEarlierValues,
+} from './expand/matrix.ts';
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
 import type { ScenarioModel } from './model.ts';
@@ -64,7 +70,7 @@ export async function loadScenarioFile(
   const cells = readMatrix(filledMatrix && { ...matrix, value: filledMatrix }, root, reporter);
   if (!entryOf(root, 'cluster')) return { params, scenarios: [], problems };
 
-  // `params` and `matrix` declare the values, so nothing is substituted in them.
+  // `params` and `matrix` declare the values, and have been filled in.
   const entries = root.entries.filter(({ key }) => key !== 'params' && key !== 'matrix');
   const text = context.sources.texts.get(file) ?? '';
   const timelineEnd = lastTimelineLine(root, text);
@@ -90,7 +96,8 @@ export async function loadScenarioFile(
   const scenarios: LoadedScenario[] = [];
   const results = cells.map((cell) => ({ cell, problems: [] as Problem[] }));
   for (const { cell, problems: cellProblems } of results) {
-    const substitutions = new Map(Object.entries({ params: values, matrix: cell.values }));
+    const cellValues = withEarlierValues(cell.values, collectInto(cellProblems));
+    const substitutions = new Map(Object.entries({ params: values, matrix: cellValues }));
     const expanded = substituteInMap(
       { ...root, entries },
       substitutions,

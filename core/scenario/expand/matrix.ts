@@ -16,6 +16,7 @@ import { type ProblemSink, reportEmpty, reportWrongShape } from '../../plugin/va
 import type { MapEntry, MapNode, Problem } from '../../plugin/values/source.ts';
 import { checkName, expectMap } from '../validate/shape.ts';
 import { type Axis, combinations } from './combinations.ts';
+import { substitute } from './substitute.ts';
 
 /** One combination of matrix values. A scenario without a matrix has one empty cell. */
 export interface MatrixCell {
@@ -46,6 +47,16 @@ export function readMatrix(
   // The matrix is invalid. Return only its first combination, so that the rest of the scenario is still validated.
   const entries = axes.map(({ name, at, values }) => ({ key: name, keyAt: at, value: values[0]! }));
   return [{ values: { kind: 'map', entries, at: root.at }, texts: {} }];
+}
+
+/** A value may use the variables above it, as a fault uses its victim. */
+export function withEarlierValues(values: MapNode, reporter: ProblemSink): MapNode {
+  const entries: MapEntry[] = [];
+  for (const entry of values.entries) {
+    const earlier = new Map([['matrix', { ...values, entries: [...entries] }]]);
+    entries.push({ ...entry, value: substitute(entry.value, earlier, reporter) });
+  }
+  return { ...values, entries };
 }
 
 export function matrixAxisValues(
