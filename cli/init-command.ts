@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { QuorateError } from '../core/base/errors/quorate-error.ts';
+import { compact } from '../core/base/util/lists.ts';
 import { BUILT_IN_PLUGINS } from '../core/plugin/loading/registry.ts';
 import { didYouMean } from '../core/plugin/values/names.ts';
 import { formatList } from '../core/plugin/values/problem.ts';
@@ -43,6 +44,8 @@ export interface InitFlags extends SharedFlags {
   readonly template?: 'role' | 'service';
   readonly conf?: string;
   readonly compose?: string;
+  readonly write?: string;
+  readonly read?: string;
   readonly cluster?: string;
   readonly connectTo?: readonly string[];
 }
@@ -55,6 +58,8 @@ interface Scaffold {
   readonly isPlugin: boolean;
   /** Set for a project with real processes. */
   readonly prerequisites: Prerequisites | undefined;
+  /** The scenario to run first. Default: all. */
+  readonly firstScenario?: string | undefined;
 }
 
 const PREFIX = 'quorate-plugin-';
@@ -80,6 +85,14 @@ export async function initCommand(
 
   const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
   if (flags.compose !== undefined) return initFromCompose(into, flags.compose, flags);
+  const requestFlag = (['write', 'read'] as const).find((name) => flags[name] !== undefined);
+  if (requestFlag)
+    throwConflict(
+      `--${requestFlag}`,
+      'init',
+      `\`--${requestFlag}\` applies only to the real services of a Compose file`,
+      'Add `--compose <file>`.',
+    );
 
   const service = REAL_SERVICES.find(({ name }) => name === flags.cluster);
   const files = startingFiles(into, plugin, service, flags);
@@ -112,7 +125,7 @@ async function initFromCompose(into: string, path: string, flags: InitFlags): Pr
     return initCommand(into, { ...others, conf: path });
   }
 
-  const project = compose.composeScaffold(path, into, commonReplacements(into));
+  const project = compose.composeScaffold(path, into, commonReplacements(into), flags);
   if ('problems' in project) return page.rejectFiles(project, { hidesValues: true });
 
   const nextSteps = writeProject({ into, isPlugin: false, ...project }, page);
@@ -174,14 +187,17 @@ function describeWrittenFiles({ into, files }: Scaffold, style: Style): string[]
 }
 
 function describeNextSteps(
-  { into, files, isPlugin, prerequisites }: Scaffold,
+  { into, files, isPlugin, prerequisites, firstScenario }: Scaffold,
   schemas: SchemaDirectory,
 ): string[] {
   const isNew = files.has('package.json');
   const install = installation(resolve(into), isNew, isPlugin);
 
   const directory = relativeToCwd(into);
-  const runCommand = prerequisites ? REAL_RUN_COMMAND : 'npx quorate run';
+  const runCommand = compact([
+    prerequisites ? REAL_RUN_COMMAND : 'npx quorate run',
+    firstScenario,
+  ]).join(' ');
   const commands = [...install.commands, isPlugin ? 'npm test' : runCommand];
   if (directory !== '.') commands.unshift(`cd ${quoted(directory)}`);
 

@@ -4,11 +4,18 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Document, isMap, isSeq, visit } from 'yaml';
 import { unique } from '../core/base/util/lists.ts';
+import { knownWorkloadName } from '../core/plugin/declarations/programs.ts';
 import { createScalarNode } from '../core/plugin/values/problem.ts';
 import { sh } from '../core/plugin/values/shell-words.ts';
 import { syntheticSpan } from '../core/scenario/load/plain.ts';
 import { findOverride } from '../features/compose/project-files.ts';
 import { CLUSTER_FILE, type ImportProblems } from '../features/import/index.ts';
+import {
+  type Application,
+  planApplication,
+  type RequestFlags,
+} from '../features/services/from-compose/application.ts';
+import type { ProgramGroup } from '../features/services/from-compose/programs.ts';
 import {
   type ReadProject,
   readComposeCluster,
@@ -30,11 +37,13 @@ export { runsHadoop } from '../features/import/sources/compose/runs-hadoop.ts';
 
 const MAX_FLOW_LENGTH = 90;
 const WRITES_SCENARIO = 'writes.yaml';
+const APPLICATION_SCENARIO = 'application.yaml';
 
 interface ComposeScaffold {
   readonly files: Map<string, string>;
   readonly prerequisites: Prerequisites;
   readonly read: ReadProject;
+  readonly firstScenario: string | undefined;
 }
 
 /** The template is an overlay on that of a real service. */
@@ -42,6 +51,7 @@ export function composeScaffold(
   path: string,
   into: string,
   common: readonly Replacement[],
+  requests: RequestFlags,
 ): ComposeScaffold | ImportProblems {
   const directory = resolve(into);
   const compose = pathFrom(directory, resolve(path));
@@ -53,7 +63,8 @@ export function composeScaffold(
   const read = readComposeCluster(request, process.cwd());
   if ('problems' in read) return read;
 
-  const { groups, loaded, clientHost } = read;
+  const { groups, stores, clientHost } = read;
+  const application = planApplication(requests, read);
   const firstMember = groups.flatMap(({ services }) => services).find(({ isJob }) => !isJob)!;
   const replacements: Replacement[] = [
     ...common,
@@ -71,14 +82,55 @@ export function composeScaffold(
     files.set(file, files.get(file) + texts.join(''));
 
   append(CLUSTER_FILE, formatData({ compose }), parts.get('additions.txt')!);
+  if (application) {
+    const services = { [application.service.name]: application.additions };
+    append(CLUSTER_FILE, '\n', formatData({ services }), parts.get('application-notes.txt')!);
+    files.set(APPLICATION_SCENARIO, applicationScenario(application, replacements));
+  }
   append('healthy.yaml', formatData({ steps: recoverySteps(read) }));
-  append('first.yaml', parts.get(loaded ? 'with-workload.txt' : 'without-workload.txt')!);
-  if (loaded) files.set(WRITES_SCENARIO, parts.get(WRITES_SCENARIO)!);
+
+  const storeParts = stores.map((store) => partsForStore(store, stores.length > 1, replacements));
+  for (const { file, texts } of storeParts) files.set(file, texts.get(WRITES_SCENARIO)!);
+  if (!application)
+    append(
+      'first.yaml',
+      storeParts[0]?.texts.get('with-workload.txt') ?? parts.get('without-workload.txt')!,
+    );
   placeWorkflow(files, read, directory);
 
   const images = unique(groups.map(({ services }) => services[0]!.image)).join(', ');
   const notes = [`Quorate pulls and builds nothing. The test needs these images: ${images}.`];
-  return { files, read, prerequisites: prerequisitesOf({ packages: ['uidmap'], notes }) };
+  const prerequisites = prerequisitesOf({ packages: ['uidmap'], notes });
+  return { files, read, prerequisites, firstScenario: application && APPLICATION_SCENARIO };
+}
+
+function applicationScenario(
+  { victims, hasWrites }: Application,
+  replacements: readonly Replacement[],
+): string {
+  const parts = templateFiles('compose/parts', [
+    [/\bown-services\b/g, `[${victims.join(', ')}]`],
+    [/\bown-successes\b/g, hasWrites ? 'acknowledged-writes' : 'acknowledged'],
+    [/\bown-work\b/g, hasWrites ? 'writes' : 'reads'],
+    ...replacements,
+  ]);
+  return parts.get(APPLICATION_SCENARIO) + (hasWrites ? parts.get('application-writes.txt')! : '');
+}
+
+/** Each store has its own scenario, so that the failure of one hides nothing about the others. */
+function partsForStore(
+  { name }: ProgramGroup,
+  isOneOfSeveral: boolean,
+  replacements: readonly Replacement[],
+): { file: string; texts: Map<string, string> } {
+  const file = isOneOfSeveral ? `writes-${name.toLowerCase()}.yaml` : WRITES_SCENARIO;
+  const texts = templateFiles('compose/parts', [
+    [/\bown-store\b/g, name],
+    [/\bown-workload\b/g, `node/${knownWorkloadName(name)}`],
+    [/\bown-scenario\b/g, file],
+    ...replacements,
+  ]);
+  return { file, texts };
 }
 
 function pathFrom(directory: string, path: string): string {
@@ -144,7 +196,7 @@ export function describeSimulation(path: string): string[] {
 }
 
 export function describeServices(
-  { namedFiles, groups, loaded, remarks, plan }: ReadProject,
+  { namedFiles, groups, stores, remarks, plan }: ReadProject,
   style: Style,
 ): string[] {
   const memberLines = groups.map((group) => {
@@ -158,7 +210,7 @@ export function describeServices(
     const features = [
       image,
       isJob ? 'job' : known?.leaderState ? 'leader check' : evidence,
-      ...(group === loaded ? ['workload'] : []),
+      ...(stores.includes(group) ? ['workload'] : []),
     ];
     return `        ${name} on ${hostNames(services).join(', ')}  (${features.join(', ')})`;
   });

@@ -18,6 +18,9 @@ Examples:
       test a failover of real etcd processes, as a start for your own service
   $ quorate init --compose compose.yaml
       test the services of a Compose file, which run from their images
+  $ quorate init --compose compose.yaml --read 'GET http://api/orders' \\
+      --write 'POST http://api/orders {"ref": \${{ value }}}'
+      also test how your application copes with a fault of each service
   $ quorate init --conf etc
       import the cluster configured in etc/, and create a scenario that reboots
       its masters one at a time
@@ -46,6 +49,14 @@ export const addInit: AddCommand = (program, lazy) =>
         '--compose <file>',
         'create tests for the real services of a Compose file; Hadoop and HBase are imported as with --conf',
       ).conflicts(['conf', 'cluster', 'plugin', 'template', 'connectTo']),
+    )
+    .option(
+      '--write <request>',
+      'with --compose: a request that stores the number ${{ value }} in the application, as METHOD URL BODY',
+    )
+    .option(
+      '--read <request>',
+      'with --compose: a request that returns all stored numbers; without --write, it tests availability only',
     )
     .addOption(connectToOption())
     .addOption(

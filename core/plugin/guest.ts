@@ -34,6 +34,7 @@ export {
 export { withoutRemovedVariables } from '../simulator/host/process/start-changes.ts';
 export { withoutTraps } from '../workers/traps.ts';
 export * from './declarations/programs.ts';
+export { TIMED_OUT } from './declarations/workload.ts';
 export { isCollectionName } from './history/collections/types.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
@@ -41,7 +42,7 @@ export { launchContextOf, reportIgnoredDirectory } from './launches.ts';
 export { testMatcher } from './matchers/match.ts';
 export { expandPlaceholders } from './values/placeholders.ts';
 export { hostsWithRole, sharedWorkload } from './workload/definition.ts';
-export type { Outcome } from './workload/operations.ts';
+export { NO_MODEL, type Outcome } from './workload/operations.ts';
 export { listOfValues, parseIfJson, singleValue } from './workload/values.ts';
 
 export function startChangeOf(sys: System): StartChange | undefined {

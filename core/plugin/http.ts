@@ -84,6 +84,8 @@ export class HttpError extends ProgramError {
     message: string,
     /** False if no connection was established, which means that the server cannot have processed the request. */
     readonly wasSent: boolean,
+    /** True if the client gave up waiting. */
+    readonly isTimeout = false,
   ) {
     super(message);
   }
@@ -192,9 +194,10 @@ async function send(
     return responseOf(answer);
   } catch (error) {
     if (!(error instanceof HttpFailure)) throw error;
-    const reason =
-      error.kind === 'late' ? `no answer in ${timeoutMs} ms` : 'closed without an answer';
-    throw new HttpError(error.error?.message ?? `${hostHeader(target)}: ${reason}`, wasSent);
+    const isTimeout = error.kind === 'late';
+    const reason = isTimeout ? `no answer in ${timeoutMs} ms` : 'closed without an answer';
+    const message = error.error?.message ?? `${hostHeader(target)}: ${reason}`;
+    throw new HttpError(message, wasSent, isTimeout);
   }
 }
 

@@ -26,6 +26,7 @@ import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../t
 import type { ClientPlan } from './clients.ts';
 import { planClients } from './clients.ts';
 import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
+import { withDependenciesFirst } from './real/application.ts';
 import { forRealProcesses } from './real/faults.ts';
 import { withRealRules, workingDirectories } from './real/subject.ts';
 import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
@@ -84,7 +85,8 @@ export async function buildSubject(
   };
 
   const clientHosts = Object.values(workloads).flatMap(({ host }) => host as string | string[]);
-  const targets = findFaultTargets(cluster, registry, nemesis, clientHosts, coverage);
+  const found = findFaultTargets(cluster, registry, nemesis, clientHosts, coverage);
+  const targets = withDependenciesFirst(found, cluster);
   const { generator, invalidKinds } = await createGenerator(setup, targets, clients.host, isValid);
   if (targets.roles.length === 0)
     throw new QuorateError('explore/nothing-to-strike', { path: model.file });

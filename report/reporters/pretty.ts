@@ -28,6 +28,7 @@ import type {
 import { formatAssumptions } from '../summary/assumptions.ts';
 import { describeKeptRun } from '../summary/kept-run.ts';
 import { matrixTables } from '../summary/matrix.ts';
+import { formatMatrixGrid, isGrid } from '../summary/matrix-grid.ts';
 import { formatMatrixTable } from '../summary/matrix-table.ts';
 import { formatMeasureTable } from '../summary/measures.ts';
 import { formatNextSteps, formatTakeovers } from '../summary/next-steps.ts';
@@ -216,7 +217,11 @@ class PrettyReporter extends TextReporter {
     );
     if (this.info?.seeds) this.print(formatSeedTable(seedTableRuns, this.style));
     for (const table of tables)
-      this.print(formatMatrixTable(table, this.style, this.options.columns));
+      this.print(
+        isGrid(table) && !verbose
+          ? formatMatrixGrid(table, this.style)
+          : formatMatrixTable(table, this.style, this.options.columns),
+      );
     const isSingleRun = this.hasOneScenario && scenarios.length === 1;
     this.printEnd(summary, isSingleRun && !interrupted && problems.length === 0);
   }

@@ -152,6 +152,10 @@ export const COMMAND_LINE_ERRORS = {
     message: 'there is no built-in cluster named `{text}`',
     hint: 'Available clusters: {names}.',
   },
+  'command-line/bad-request': {
+    message: 'cannot use `{flag}`: {why}',
+    hint: `Write, in single quotes, \`--write 'POST http://api:8080/orders {"ref": \${{ value }}}' --read 'GET http://api:8080/orders'\`.`,
+  },
   'command-line/bad-plugin-name': {
     message: '`{text}` is not a valid plugin name: {why}',
     hint: 'Use a name such as `scheduler` or `my-queue`.',

@@ -33,6 +33,8 @@ export interface ComposedProgram {
   readonly services: Readonly<Record<string, ServiceSettings>>;
   /** On any other host, it is a client with these settings. */
   readonly elsewhere: ServiceSettings;
+  /** True if its `workload` is the one that Quorate has for this store, and not the user's. */
+  readonly hasKnownWorkload?: boolean;
 }
 
 /** A service of a Compose file. Its texts are final, and have no placeholders. */

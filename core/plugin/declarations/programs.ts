@@ -93,6 +93,39 @@ export interface WorkloadPlan extends ClientDefaults {
   readonly adapter?: string | undefined;
   /** True if `keys` is the user's choice, and not the default. */
   readonly setsKeys?: boolean;
+  /** The lowest value to write. If it is set, reads may return other data too. */
+  readonly firstValue?: number | undefined;
+  /** Whether a request that times out is a harm. */
+  readonly mustAnswer?: boolean | undefined;
+  readonly login?: LoginPlan | undefined;
+}
+
+/** An HTTP request or a command, with placeholders. */
+export interface RequestPlan {
+  readonly http?: string | undefined;
+  readonly body?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly run?: string | undefined;
+}
+
+export interface LoginPlan extends RequestPlan {
+  /** The JSON field that holds the token. */
+  readonly output?: string | undefined;
+}
+
+/** The program whose workload is `node/clients`. The user's own comes before those of a Compose project's known stores. */
+export function mainWorkloadOwner(programs: readonly ProgramPlan[] = []): ProgramPlan | undefined {
+  const owners = programs.filter(({ workload }) => workload);
+  return owners.find((program) => !hasKnownWorkload(program)) ?? owners[0];
+}
+
+export function hasKnownWorkload({ command }: ProgramPlan): boolean {
+  return command?.image?.compose?.hasKnownWorkload === true;
+}
+
+/** The name of a known store's workload within the plugin `node`. */
+export function knownWorkloadName(program: string): string {
+  return `${program.toLowerCase()}-clients`;
 }
 
 type Outcome = 'ok' | 'empty' | 'mismatch' | 'failed' | 'unknown';
@@ -100,11 +133,8 @@ type Outcome = 'ok' | 'empty' | 'mismatch' | 'failed' | 'unknown';
 /** One operation of a workload: `http` or `run`. Placeholders are allowed in both, and in `body` and `headers`. */
 export interface OperationPlan
   extends OperationKind,
+    RequestPlan,
     Readonly<Partial<Record<Outcome, readonly AnswerPattern[] | undefined>>> {
-  readonly http?: string | undefined;
-  readonly body?: string | undefined;
-  readonly headers?: Readonly<Record<string, string>> | undefined;
-  readonly run?: string | undefined;
   readonly output?: string | undefined;
 }
 

@@ -62,6 +62,9 @@ export const STANDARD_MEASURES = {
   rate: { about: 'acknowledged operations per second', unit: 'per second' },
 } as const satisfies Readonly<Record<string, MeasureSpec>>;
 
+/** The metric of a workload that has `countsTimeouts`. */
+export const TIMED_OUT = 'timed-out';
+
 /** Whether Quorate computes this metric. */
 export function isStandardMeasure(name: string): name is keyof typeof STANDARD_MEASURES {
   return name in STANDARD_MEASURES;
@@ -90,6 +93,8 @@ export interface WorkloadDefinition<O extends Options = Options> {
   readonly serverRole?: string;
   /** False if the workload never reads its results back. Reports then have no `lost`, and a check of it gets a note. */
   readonly countsLosses?: boolean;
+  /** True if Quorate computes the metric `timed-out`, which `measures` must declare. It needs `serverRole`, and each operation's `server`. */
+  readonly countsTimeouts?: boolean;
   /** Whether an operation that began with this `what` changes data. `acknowledged-writes` needs it, unless the model knows. */
   isWrite?(what: string): boolean;
   /** Derives omitted options from the cluster. */
@@ -176,10 +181,10 @@ export interface Operations {
 export interface Operation {
   /** The operation succeeded. `output` is for the history, and must be JSON data. */
   acknowledged(output?: unknown): void;
-  /** The operation was rejected and had no effect. */
-  failed(why: string): void;
-  /** There was no response. The operation may have succeeded. */
-  unknown(why: string): void;
+  /** The operation was rejected and had no effect. `isTimeout` says that the client gave up waiting. */
+  failed(why: string, isTimeout?: boolean): void;
+  /** There was no response. The operation may have succeeded. `isTimeout` says that the client gave up waiting. */
+  unknown(why: string, isTimeout?: boolean): void;
   /**
    * Attributes this operation to the `lost` metric or to a custom metric, so that failure reports can show the
    * operation. Call this before `verified` or `measure`. It does not change the metric's value.

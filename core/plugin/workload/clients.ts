@@ -3,7 +3,7 @@
 import type { Random } from '../../simulator/host/system.ts';
 import { isCollectionName } from '../history/collections/types.ts';
 import { readBack } from './final-reads.ts';
-import type { OperationKind } from './operations.ts';
+import { NO_MODEL, type OperationKind } from './operations.ts';
 import type { Client, Requests, Task } from './requests.ts';
 
 /** Reads of a set or list become rarer once an answer has more values than this. */
@@ -26,7 +26,7 @@ export async function runClients(
       runClient(requests, requests.addClient({ isPinned: true }), [server]),
     ),
   ]);
-  await readBack(requests, unpinnedClients[0]!);
+  if (requests.settings.service.model !== NO_MODEL) await readBack(requests, unpinnedClients[0]!);
 }
 
 async function runClient(

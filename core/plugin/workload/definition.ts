@@ -7,7 +7,7 @@ import type { Model } from '../history/model.ts';
 import type { ModelName } from '../history/models.ts';
 import { t } from '../values/types.ts';
 import { runClients } from './clients.ts';
-import type { ServiceClient } from './operations.ts';
+import { NO_MODEL, type ServiceClient } from './operations.ts';
 import { Requests } from './requests.ts';
 
 /** What a scenario gets unless it sets the option. Durations are in microseconds. */
@@ -74,7 +74,9 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
     summary: `Sends random operations to ${role}, and checks their history`,
     options,
     example: {},
-    model: ({ allow = defaults.allow }) => modelOf(service, allow),
+    ...(model === NO_MODEL
+      ? { countsLosses: false, isWrite: () => false }
+      : { model: ({ allow = defaults.allow }) => modelOf(service, allow) }),
     serverRole: role,
     fromCluster: (_, cluster) => ({ servers: hostsWithRole(role, cluster) }),
     // A model without keys has one object per cluster. Workloads with different servers may use different clusters.
@@ -82,7 +84,8 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
     async main(sys, given, operations) {
       const { clients, keys, every: everyMs, timeout: timeoutMs, servers = [] } = given;
       if (servers.length === 0) return sys.fail(1, `no host has the role ${role}`);
-      if (!hasKeys && operations.keySuffix !== '') return sys.fail(1, SHARED_OBJECT);
+      const sharesObject = model !== NO_MODEL && !hasKeys && operations.keySuffix !== '';
+      if (sharesObject) return sys.fail(1, SHARED_OBJECT);
 
       const catchUpMs = given['catch-up'] ?? (defaults['catch-up'] ?? CATCH_UP_US) / 1_000;
       // Each order of concurrent enqueues is another state, so bursts would make a queue's history too hard to check.

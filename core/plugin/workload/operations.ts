@@ -24,6 +24,9 @@ export const MODEL_OPERATIONS: Readonly<
   queue: { dequeue: [], enqueue: ['value'] },
 };
 
+/** Takes the place of a model in a workload that only reads, and so tests availability alone. */
+export const NO_MODEL = 'none';
+
 export interface OperationKind {
   readonly name: string;
   /** The fields of a request that form the operation's input. */
@@ -52,12 +55,19 @@ export interface OperationRequest {
 
 export type Outcome =
   | { readonly end: 'acknowledged'; readonly output: unknown }
-  | { readonly end: 'failed' | 'unknown'; readonly why: string; readonly isUnsent?: boolean };
+  | {
+      readonly end: 'failed' | 'unknown';
+      readonly why: string;
+      readonly isUnsent?: boolean;
+      readonly isTimeout?: boolean;
+    };
 
 /** All that the shared workload knows about a service. */
 export interface ServiceClient {
-  /** The name of a built-in model, or the absolute path of a script. */
+  /** The name of a built-in model, {@link NO_MODEL}, or the absolute path of a script. */
   readonly model: string;
+  /** The lowest value to write. Default: 1. */
+  readonly firstValue?: number | undefined;
   readonly operations: readonly OperationKind[];
   perform(sys: System, request: OperationRequest): Promise<Outcome>;
 }

@@ -85,7 +85,7 @@ export class Requests {
       // Record a final read that never reached the server as unknown, because `failed` would mean that it was rejected.
       const isUnread = outcome.isUnsent && isFinal && isCollectionName(service.model);
       const end = isUnread ? 'unknown' : outcome.end;
-      recorded[end](outcome.why);
+      recorded[end](outcome.why, outcome.isTimeout);
       return { ...outcome, end };
     }
     recorded.acknowledged(outcome.output);
@@ -104,7 +104,8 @@ export class Requests {
 
   private valuesFor(client: Client, { operation, key }: Task): RequestValues {
     const { sys, operations } = this;
-    const value = this.writesUniqueValue(operation) ? operations.uniqueValue() : 1;
+    const { firstValue = 1 } = this.settings.service;
+    const value = this.writesUniqueValue(operation) ? firstValue - 1 + operations.uniqueValue() : 1;
     // The expected value is never 0, which is the initial value in some services.
     const expected = operation.fields.includes('expected')
       ? (this.lastSeen.get(key) ?? operations.uniqueValue())

@@ -82,13 +82,13 @@ function kindSchema(kind: string, { options }: WorkloadDefinition): JsonSchema {
   return closedObject(properties, `\`${kind}\` ${has}.`, Object.fromEntries(needs));
 }
 
-/** The schema of a measure's limit. Accepts a number, duration or rate, since the unit depends on the workload. */
+/** The schema of a measure's limit. Accepts a number, percentage, duration or rate, since the unit depends on the workload. */
 export function measureSchema(): JsonSchema {
   return quantitySchema({
     ...intSchema(),
     type: ['string', 'number'],
     // The trailing `|` is needed: `quantitySchema` cuts the pattern at its last `$|`.
-    pattern: `^\\s*(\\d+(\\.\\d+)?|${DURATION_PATTERN})\\s*$|`,
-    errorMessage: 'A number, or a duration with its unit.',
+    pattern: `^\\s*(\\d+(\\.\\d+)?%?|${DURATION_PATTERN})\\s*$|`,
+    errorMessage: 'A number, a percentage, or a duration with its unit.',
   });
 }

@@ -5,6 +5,7 @@ import { msg } from '../../base/errors/message.ts';
 import type {
   AnswerPattern,
   OperationPlan,
+  RequestPlan,
   WorkloadPlan,
 } from '../../plugin/declarations/programs.ts';
 import { COLLECTION_WRITES, isCollectionName } from '../../plugin/history/collections/types.ts';
@@ -15,16 +16,18 @@ import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.t
 import { declares, type ReadContext } from '../../plugin/values/type.ts';
 import { t } from '../../plugin/values/types.ts';
 import { CLIENT_DEFAULTS, COLLECTION_OPTIONS } from '../../plugin/workload/definition.ts';
-import { type BuiltInModel, MODEL_OPERATIONS } from '../../plugin/workload/operations.ts';
+import { type BuiltInModel, MODEL_OPERATIONS, NO_MODEL } from '../../plugin/workload/operations.ts';
 import { checkAdapter } from './program-adapter.ts';
 import { createMapType, linePatterns } from './program-types.ts';
 import { entryOf } from './shape.ts';
+
+type ModelOperations = (typeof MODEL_OPERATIONS)[BuiltInModel];
 
 const METHOD_AND_PATH = /^[A-Z]+ \//;
 const PATH_CHARACTER = /[./]/;
 
 const INPUT_FIELDS = ['key', 'expected', 'value', 'client'];
-const NAMES: ReadonlySet<string> = new Set([...INPUT_FIELDS, 'server']);
+const NAMES: ReadonlySet<string> = new Set([...INPUT_FIELDS, 'server', 'login']);
 
 const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit status', optional: true });
 
@@ -63,11 +66,23 @@ const template = declares<string>({
   },
 });
 
-const operation = createMapType(msg`[operation] an operation`, {
+const REQUEST_OPTIONS = {
   http: template({ about: "the request's method and path", optional: true }),
   body: template({ about: 'the body of the request', optional: true }),
   headers: t.map(template(), { about: 'the headers of the request', optional: true }),
   run: template({ about: 'a command line to run instead of a request', optional: true }),
+};
+
+const login = createMapType('`login`', {
+  ...REQUEST_OPTIONS,
+  output: t.text({
+    about: 'the field of a JSON response that holds the token; default: the whole response',
+    optional: true,
+  }),
+});
+
+const operation = createMapType(msg`[operation] an operation`, {
+  ...REQUEST_OPTIONS,
   output: t.text({
     about: 'the field of a JSON response that holds the result, such as `data.value`',
     optional: true,
@@ -82,8 +97,23 @@ const operation = createMapType(msg`[operation] an operation`, {
 });
 
 const { most } = SIZE_LIMITS.clients;
-const MODEL_NAMES = Object.keys(MODEL_OPERATIONS);
+const OPERATIONS_BY_MODEL: Readonly<Record<string, ModelOperations>> = {
+  ...MODEL_OPERATIONS,
+  [NO_MODEL]: { read: [] },
+};
+const MODEL_NAMES = Object.keys(OPERATIONS_BY_MODEL);
 const MODEL_LIST = formatList(MODEL_NAMES, 'or');
+
+const COLLECTION_KEYS = {
+  ...COLLECTION_OPTIONS,
+  'first-value': t.int({
+    about:
+      'with `set` or `append`: the lowest value to write. A read may then return any JSON or text that has the values',
+    min: 1_000_000,
+    max: 2_000_000_000,
+    optional: true,
+  }),
+};
 
 export const workloadType = createMapType('`workload`', {
   model: t.text({ about: `${MODEL_LIST}, or the path of a script that exports a model` }),
@@ -114,7 +144,16 @@ export const workloadType = createMapType('`workload`', {
     positive: true,
     default: `${CLIENT_DEFAULTS.timeout / 1e6}s`,
   }),
-  ...COLLECTION_OPTIONS,
+  'must-answer': t.bool({
+    about: '`explore` and `assess` then require the metric `timed-out` to be 0',
+    optional: true,
+  }),
+  login: login({
+    about:
+      'a request that precedes the operations. They send its cookies, and `${{ login }}` is its result',
+    optional: true,
+  }),
+  ...COLLECTION_KEYS,
 });
 
 type WorkloadOptions = NonNullable<ReturnType<ReturnType<typeof workloadType>['read']>>;
@@ -139,7 +178,7 @@ export function planWorkload(
     return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
   }
 
-  const modelOperations = isBuiltIn ? MODEL_OPERATIONS[workload.model as BuiltInModel] : undefined;
+  const modelOperations = isBuiltIn ? OPERATIONS_BY_MODEL[workload.model] : undefined;
   // This relies on each built-in model listing its read operation first.
   const [readOperation] = Object.keys(modelOperations ?? {});
   const { keyAt, value } = entryOf(node, 'operations')!;
@@ -147,16 +186,15 @@ export function planWorkload(
   const operations = entries.map((entry): OperationPlan => {
     const name = entry.key;
     const request = workload.operations[name]!;
-    const { http, body, run, headers = {} } = request;
-    const texts = [http, body, run, ...Object.values(headers)];
-    const placeholders = texts.flatMap((text) =>
-      findPlaceholders(text ?? '').map(({ name }) => name),
-    );
+    const { http } = request;
+    const placeholders = placeholdersOf(request);
     const fields = INPUT_FIELDS.filter((field) => placeholders.includes(field));
 
     const isValidRequest = checkRequest(entry, request, context);
     if (isValidRequest && http !== undefined)
       checkRecipient(entry, workload, placeholders, context);
+    if (placeholders.includes('login') && !workload.login)
+      report(context, 'language/needs', { key: '${{ login }}', other: '`login`' }, entry.keyAt);
     if (modelOperations) checkFields(entry, fields, modelOperations, context);
     return { ...request, name, fields, isFinal: !modelOperations || name === readOperation };
   });
@@ -167,12 +205,27 @@ export function planWorkload(
   }
 
   checkCollectionKeys(workload, node, context);
+  if (workload.login) checkLogin(entryOf(node, 'login')!, workload.login, context);
   if (workload.adapter !== undefined)
     checkAdapter(workload.adapter, entryOf(node, 'adapter')!.value.at, context);
 
   const model = isBuiltIn ? workload.model : context.findScript(modelNode);
   const setsKeys = entryOf(node, 'keys') !== undefined;
-  return model === undefined ? undefined : { ...workload, model, operations, setsKeys };
+  const { 'first-value': firstValue, 'must-answer': mustAnswer, ...options } = workload;
+  if (model === undefined) return undefined;
+  return { ...options, model, operations, setsKeys, firstValue, mustAnswer };
+}
+
+function placeholdersOf({ http, body, run, headers = {} }: RequestPlan): string[] {
+  const texts = [http, body, run, ...Object.values(headers)];
+  return texts.flatMap((text) => findPlaceholders(text ?? '').map(({ name }) => name));
+}
+
+/** A login belongs to no operation, so it has no key or value. */
+function checkLogin(entry: MapEntry, request: RequestPlan, context: Context): void {
+  checkRequest(entry, request, context);
+  for (const name of placeholdersOf(request).filter((other) => other !== 'server'))
+    report(context, 'language/unknown-value', { written: `\${{ ${name} }}` }, entry.keyAt);
 }
 
 function checkCollectionKeys(
@@ -189,7 +242,7 @@ function checkCollectionKeys(
 
   const collectionModels = formatList(['model: set', 'model: append'], 'or');
   for (const { key, keyAt } of node.entries) {
-    if (key in COLLECTION_OPTIONS)
+    if (key in COLLECTION_KEYS)
       report(reporter, 'language/needs', { key, other: collectionModels }, keyAt);
   }
 }
@@ -197,7 +250,7 @@ function checkCollectionKeys(
 /** Returns whether the operation has either `http`, as in `GET /path`, or `run` without any part of a request. */
 function checkRequest(
   { key: name, keyAt, value }: MapEntry,
-  { http, run, body, headers }: WorkloadOptions['operations'][string],
+  { http, run, body, headers }: RequestPlan,
   context: Context,
 ): boolean {
   const hasPartsOfRequest = (http ?? body ?? headers) !== undefined;
@@ -226,7 +279,7 @@ function checkRecipient(
 function checkFields(
   { key: name, keyAt }: MapEntry,
   fields: readonly string[],
-  fieldsByOperation: (typeof MODEL_OPERATIONS)[BuiltInModel],
+  fieldsByOperation: ModelOperations,
   reporter: ProblemSink,
 ): void {
   const names = Object.keys(fieldsByOperation);

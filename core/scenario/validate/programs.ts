@@ -156,9 +156,9 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
     return readProgram(entry, checking) ?? [];
   });
 
-  const workloadEntries = entries.flatMap(
-    ({ value }) => (value.kind === 'map' && entryOf(value, 'workload')) || [],
-  );
+  const workloadEntries = entries
+    .filter(({ key }) => !context.composed?.images.get(key)?.compose.hasKnownWorkload)
+    .flatMap(({ value }) => (value.kind === 'map' && entryOf(value, 'workload')) || []);
   for (const { keyAt } of workloadEntries.slice(1))
     report(checking, 'cluster/second-workload', {}, keyAt);
   return isValid ? programs : undefined;

@@ -8,7 +8,7 @@ export interface HttpMessage {
   readonly head: string;
   /** The request line or status line. */
   readonly first: string;
-  /** Keys are in lower case. */
+  /** Keys are in lower case. `set-cookie` has a line for each cookie. */
   readonly headers: ReadonlyMap<string, string>;
   readonly body: Uint8Array;
 }
@@ -133,7 +133,9 @@ export class MessageReader {
     const headers = new Map<string, string>();
     for (const line of lines) {
       const colon = line.indexOf(':');
-      headers.set(line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim());
+      const [name, value] = [line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim()];
+      const earlierCookies = name === 'set-cookie' && headers.get(name);
+      headers.set(name, earlierCookies ? `${earlierCookies}\n${value}` : value);
     }
     return { head: headText, first, headers, end };
   }

@@ -10,13 +10,14 @@
 import { type Message, msg, type Text } from '../../base/errors/message.ts';
 import { compact, groupBy, maxBy, removeItem } from '../../base/util/lists.ts';
 import type { Period } from '../../plugin/declarations/workload.ts';
-import { isStandardMeasure } from '../../plugin/declarations/workload.ts';
+import { isStandardMeasure, TIMED_OUT } from '../../plugin/declarations/workload.ts';
 import type { MeasureValue } from '../../plugin/matchers/measurement.ts';
 import type { OperationSeries } from '../../result/chart.ts';
 import type { EventRef, RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { messageSignature } from './error-messages.ts';
 import { operationSeries, type TimedOperation } from './operation-series.ts';
 import { isInExtent, type MeasureExtent, OperationTally, overlap } from './operation-tally.ts';
+import { ASKED_PREFIX, noteOf, TIMEOUT_NOTE } from './operations.ts';
 import {
   type LoggedOperation,
   MIN_OUTAGE_US,
@@ -28,6 +29,9 @@ import {
 const UNNAMED_SUBJECT = '';
 /** A loop can name a new period in each round, so only the tallies that were read last are kept. */
 const MAX_TALLIES = 64;
+
+/** Whether the server could have answered a request of this source. */
+export type TimeoutJudge = (source: string, server: string, request: Period) => boolean;
 
 export class OperationLog {
   /** `source/measure` -> the event that reported the value of `lost` or of a workload-defined measure. */
@@ -48,6 +52,9 @@ export class OperationLog {
   /** Process -> its start, or its exit if it gave up. This explains a wait without any operation. */
   private readonly lastChanges = new Map<string, EventRef>();
 
+  /** @param couldAnswer set if the workload counts timeouts */
+  constructor(private readonly couldAnswer?: TimeoutJudge) {}
+
   /** Records the start of a workload process. `source` identifies the process within the workload. */
   started(source: string, dueAt: number, event: EventRef): void {
     this.lastChanges.set(source, event);
@@ -56,12 +63,8 @@ export class OperationLog {
     this.findOrAddSubject(source, UNNAMED_SUBJECT).waitFrom(dueAt);
   }
 
-  began(
-    source: string,
-    name: Text,
-    { time, lane, sequence, data }: RecordOf<'workload/begun'>,
-    isWrite?: boolean,
-  ): void {
+  began(source: string, name: Text, record: RecordOf<'workload/begun'>, isWrite?: boolean): void {
+    const { time, lane, sequence, data } = record;
     const dueAt = this.dueAt.get(source);
     if (this.dueAt.delete(source)) this.subjects.delete(keyInSource(source, UNNAMED_SUBJECT));
     const subject = this.findOrAddSubject(source, name);
@@ -70,6 +73,7 @@ export class OperationLog {
     if (dueAt !== undefined) subject.waitFrom(dueAt);
     const operation = subject.begin(time, { lane, sequence });
     operation.isWrite = isWrite;
+    if (this.couldAnswer) operation.server = noteOf(record, ASKED_PREFIX);
     this.operations.push(operation);
     this.pending.set(keyInSource(source, data.id), operation);
   }
@@ -82,7 +86,7 @@ export class OperationLog {
     });
   }
 
-  ended(source: string, { time, data, lane, sequence }: RecordOf<'workload/ended'>): void {
+  ended(source: string, { time, data, lane, sequence, awaits }: RecordOf<'workload/ended'>): void {
     const key = keyInSource(source, data.id);
     const operation = this.pending.get(key);
     const { end } = data;
@@ -96,6 +100,9 @@ export class OperationLog {
     // A compare-and-set that answers `false` has written nothing.
     if (operation.isWrite && data.output === 'false') operation.isWrite = false;
     operation.answer = { why: data.why as string, event: { lane, sequence } };
+    const { server, beganAt } = operation;
+    if (server !== undefined && awaits.includes(TIMEOUT_NOTE))
+      operation.hasTimedOut = this.couldAnswer!(source, server, { from: beganAt, to: time });
     this.endOperation(operation, end, time);
   }
 
@@ -149,6 +156,7 @@ export class OperationLog {
     if (name === 'lost') return this.lost;
     if (name === 'unserved') return this.unserved(extent).length;
     if (name === 'longest-outage') return this.longestOutageValue(extent);
+    if (this.isTimeoutCount(name)) return this.tallyOf(extent).timeouts;
     if (!isStandardMeasure(name)) return this.declaredMeasureValue(name);
 
     const tally = this.tallyOf(extent);
@@ -183,6 +191,11 @@ export class OperationLog {
           msg`[no-operation-acknowledged] no operation was acknowledged`
         );
     }
+  }
+
+  /** Another workload may have a metric of its own with this name. */
+  isTimeoutCount(name: string): boolean {
+    return name === TIMED_OUT && this.couldAnswer !== undefined;
   }
 
   private longestOutageValue(extent: MeasureExtent): Exclude<MeasureValue, undefined> | Message {
@@ -225,6 +238,10 @@ export class OperationLog {
    * last. If no operation failed, returns the operation that ended the longest wait or is still waiting.
    */
   evidence(name: string, extent: MeasureExtent): readonly EventRef[] {
+    if (this.isTimeoutCount(name))
+      return firstOfEachError(
+        inExtent(this.operations, extent).filter(({ hasTimedOut }) => hasTimedOut),
+      );
     if (name === 'lost' || !isStandardMeasure(name))
       return this.reportsOf(name).filter(reportedValue).slice(0, 1);
     if (name === 'longest-outage' || name === 'unserved') {

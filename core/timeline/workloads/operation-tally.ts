@@ -39,6 +39,7 @@ export class OperationTally {
   readonly counts = { acknowledged: 0, failed: 0, unknown: 0 };
   /** Of the acknowledged operations: the writes, and those that the workload has not declared as reads or writes. */
   readonly writes = { declared: 0, undeclared: 0 };
+  timeouts = 0;
   /** The subjects with an acknowledged operation. */
   readonly served = new Set<OperationSubject>();
   private readonly periodTallies: PeriodTally[] = [];
@@ -109,6 +110,7 @@ export class OperationTally {
     if (end === 'open' || !isInExtent(operation, this.extent)) return;
 
     this.counts[end]++;
+    if (operation.hasTimedOut) this.timeouts++;
     if (end !== 'acknowledged') return;
 
     if (isWrite) this.writes.declared++;

@@ -61,7 +61,15 @@ export const ASKED_PREFIX = 'sent to ';
 /** The event note of a read of the final state. */
 export const FINAL_READ = 'final read';
 
+/** The event note of an operation whose client gave up waiting. */
+export const TIMEOUT_NOTE = 'timed out';
+
 type Call = Parameters<Operations['begin']>[2];
+
+interface EndDetails {
+  readonly output?: unknown;
+  readonly isTimeout?: boolean | undefined;
+}
 
 const JSON_TYPE_TAG = / (Object|Array|String|Number|Boolean|Null|Undefined)]$/;
 const STARTUP = { minMs: 1, maxMs: 3 };
@@ -195,12 +203,12 @@ class ProcessOperations implements Operations {
     );
 
     let isOpen = true;
-    const end = (outcome: OperationEnd, why: string, output?: unknown) => {
+    const end = (outcome: OperationEnd, why: string, { output, isTimeout }: EndDetails) => {
       if (!isOpen) return;
       isOpen = false;
       const recorded = call && output !== undefined && { output: toJson(output) };
       const server = call && outcome === 'acknowledged' && senderOfLastRead(sys);
-      const notes = server ? [`${SERVER_PREFIX}${server}`] : [];
+      const notes = compact([server && `${SERVER_PREFIX}${server}`, isTimeout && TIMEOUT_NOTE]);
       runtimeTrace(sys).observe(
         WORKLOAD_KIND.ended,
         { workload, id, end: outcome, why, ...recorded },
@@ -209,9 +217,9 @@ class ProcessOperations implements Operations {
     };
 
     return {
-      acknowledged: (output) => end('acknowledged', '', output),
-      failed: (why) => end('failed', why),
-      unknown: (why) => end('unknown', why),
+      acknowledged: (output) => end('acknowledged', '', { output }),
+      failed: (why, isTimeout) => end('failed', why, { isTimeout }),
+      unknown: (why, isTimeout) => end('unknown', why, { isTimeout }),
       // Workloads may keep this function until they verify. A closure would also keep the variables above.
       countsAs: this.count.bind(this, id),
     };

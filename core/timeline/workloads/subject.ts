@@ -14,6 +14,10 @@ export interface LoggedOperation {
   readonly begin: EventRef;
   /** Undefined if neither the workload nor its model says so. */
   isWrite?: boolean | undefined;
+  /** The host that was asked, if the workload names it. */
+  server?: string | undefined;
+  /** True if the client gave up on a server that could have answered. */
+  hasTimedOut?: boolean;
   endedAt: number | undefined;
   end: 'acknowledged' | 'failed' | 'unknown' | 'open';
   /** The error message, if any, and the end event. */

@@ -48,7 +48,7 @@ import type { TrackedPart } from '../view/reads.ts';
 import type { WorkloadHistories } from './histories.ts';
 import { KEY_SUFFIX_VARIABLE, KeySuffixes } from './key-suffixes.ts';
 import { OpenOutages, outageLimitUs } from './open-outages.ts';
-import { OperationLog } from './operation-log.ts';
+import { OperationLog, type TimeoutJudge } from './operation-log.ts';
 import type { MeasureExtent } from './operation-tally.ts';
 import {
   HISTORY_ONLY,
@@ -62,6 +62,7 @@ import {
   WORKLOAD_KIND,
 } from './operations.ts';
 import { QuietPeriods } from './quiet-periods.ts';
+import { Reachability } from './reachability.ts';
 import { MIN_OUTAGE_US, type Outage, periodLength } from './subject.ts';
 import { assumedLosses, uncountedLosses } from './uncounted-losses.ts';
 
@@ -126,6 +127,8 @@ export class Workloads implements RunObserver {
   >();
   /** By workload: all that its measures are computed from, except for the time. */
   private readonly trackedPart: TrackedPart;
+  /** Set if a workload counts timeouts. */
+  private readonly reachability: Reachability | undefined;
 
   /** Whether a check has asked for `lost` before anything failed, and a history could not tell. */
   isLossUnknown = false;
@@ -135,7 +138,10 @@ export class Workloads implements RunObserver {
     private readonly histories: WorkloadHistories,
   ) {
     this.trackedPart = context.view.tracker.part('workloads');
-    if (context.scenario.workloads.length > 0) this.listen();
+    const { workloads } = context.scenario;
+    if (workloads.some((model) => this.definitionOf(model).countsTimeouts))
+      this.reachability = new Reachability(context);
+    if (workloads.length > 0) this.listen();
   }
 
   /** Starts all workloads. Resolves when each is running. @throws SelectionError */
@@ -147,7 +153,7 @@ export class Workloads implements RunObserver {
       const hosts = context.stepView({ names }, `workload/${model.name}`).hosts(model.hosts);
       const running: RunningWorkload = {
         model,
-        log: new OperationLog(),
+        log: new OperationLog(this.timeoutJudgeOf(model)),
         workers: hosts.map((host) => ({ host })),
         handle: { endedAt: undefined },
         startedAt: timeline.now,
@@ -178,6 +184,17 @@ export class Workloads implements RunObserver {
     const prepares = ({ workload }: WorkloadModel) =>
       hasPreparation(context.registry.workloads.get(workload)!.definition);
     if (scenario.workloads.some(prepares)) this.countFromNow();
+  }
+
+  private timeoutJudgeOf(model: WorkloadModel): TimeoutJudge | undefined {
+    const { countsTimeouts, serverRole = '' } = this.definitionOf(model);
+    if (!countsTimeouts) return undefined;
+
+    return (source, server, period) => {
+      const { workers } = this.running.get(model.name)!;
+      const client = workers.find((worker) => sourceOf(worker) === source)!.host;
+      return this.reachability!.couldAnswer({ ...period, client, server, serverRole });
+    };
   }
 
   private slowWhenQuiet(running: RunningWorkload): void {
@@ -435,10 +452,13 @@ export class Workloads implements RunObserver {
     const spec: MeasureSpec | undefined = isStandard
       ? STANDARD_MEASURES[name]
       : declaredMeasures[name];
-    const basis = basisOf(name, spec, isStandard);
+    const isTimeoutCount = log.isTimeoutCount(name);
+    const basis = isTimeoutCount ? 'ops' : basisOf(name, spec, isStandard);
     const isIdle = value === 0 && basis !== undefined && log.value(basis, extent) === 0;
 
-    const isLowerBetter = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
+    const isLowerBetter = isStandard
+      ? !AMOUNTS_OF_WORK.includes(name)
+      : isTimeoutCount || spec?.isHarm === true;
     const hadNoClient = isLowerBetter && this.timeWithoutClient(running, filter) >= MIN_OUTAGE_US;
     const hasOnlyReads =
       filter !== undefined && AMOUNTS_OF_SUCCESS.includes(name) && log.hasOnlyRead(extent);
@@ -462,8 +482,8 @@ export class Workloads implements RunObserver {
       : msg`[not-verified-yet] \`${name}\` verifies its data only after the last step, so check this under \`eventually\``;
   }
 
-  private countsLosses({ workload }: WorkloadModel): boolean {
-    return this.context.registry.workloads.get(workload)!.definition.countsLosses !== false;
+  private countsLosses(model: WorkloadModel): boolean {
+    return this.definitionOf(model).countsLosses !== false;
   }
 
   /** For how long, within the measured periods, all processes of the workload had been killed. */
@@ -582,8 +602,12 @@ export class Workloads implements RunObserver {
       : this.histories.isWrite(begin);
   }
 
-  private declaredMeasuresOf({ workload }: WorkloadModel) {
-    return this.context.registry.workloads.get(workload)!.definition.measures ?? {};
+  private definitionOf({ workload }: WorkloadModel) {
+    return this.context.registry.workloads.get(workload)!.definition;
+  }
+
+  private declaredMeasuresOf(model: WorkloadModel) {
+    return this.definitionOf(model).measures ?? {};
   }
 
   private periodOf({ startedAt, stoppedAt, workers }: RunningWorkload): Period {

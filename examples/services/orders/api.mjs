@@ -1,4 +1,5 @@
-// `POST /orders/ID` stores an order, and `GET /orders/ID` finds it. If the database fails, the answer is 503.
+// `POST /orders/ID` stores an order, `GET /orders/ID` finds it, and `GET /orders` lists all.
+// If the database fails, the answer is 503.
 
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -15,7 +16,7 @@ function openConnection() {
   return connection.on('error', () => {}).on('close', () => connection.emit('error', 'closed'));
 }
 
-/** Sends a command whose answer is a number. */
+/** Sends a command whose answer is one line: a number or a simple string. */
 async function query(command) {
   const connection = pool.pop() ?? openConnection();
   const signal = BUG === 'no-timeout' ? undefined : AbortSignal.timeout(TIMEOUT_MS);
@@ -24,9 +25,9 @@ async function query(command) {
     if (connection.destroyed) throw new Error('the connection is closed');
     connection.write(`${command}\r\n`);
     const [answer] = await once(connection, 'data', { signal });
-    if (!answer.startsWith(':')) throw new Error(answer.trim());
+    if (!/^[:+].*\r\n$/.test(answer)) throw new Error(answer.trim());
     pool.push(connection);
-    return Number(answer.slice(1));
+    return answer.slice(1).trim();
   } catch (error) {
     connection.destroy();
     if (BUG === 'never-reconnects') pool.push(connection);
@@ -34,19 +35,24 @@ async function query(command) {
   }
 }
 
-async function statusOf({ method, url }) {
+const LIST = `EVAL "return {ok = table.concat(redis.call('SMEMBERS', 'orders'), ' ')}" 0`;
+
+/** Returns the status and the body. */
+async function respond({ method, url }) {
+  if (url === '/orders') return [200, await query(LIST)];
+
   const [, id] = /^\/orders\/([\w-]+)$/.exec(url) ?? [];
-  if (!id) return 404;
-  if (method === 'GET') return (await query(`SISMEMBER orders ${id}`)) ? 200 : 404;
+  if (!id) return [404];
+  if (method === 'GET') return [(await query(`SISMEMBER orders ${id}`)) === '1' ? 200 : 404];
 
   await query(`SADD orders ${id}`);
-  return 201;
+  return [201];
 }
 
 createServer(async (request, response) => {
-  response.statusCode = await statusOf(request).catch((error) => {
+  const [status, body] = await respond(request).catch((error) => {
     console.error(`${request.method} ${request.url}: ${error}`);
-    return 503;
+    return [503];
   });
-  response.end();
+  response.writeHead(status).end(body);
 }).listen(8080, () => console.log('listening on 8080'));

@@ -1,5 +1,6 @@
 /** Adapts the clients of a real service to its storms: bursts of writes, and keys for every shard. */
 
+import { mainWorkloadOwner } from '../../../core/plugin/declarations/programs.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import type { RunCoverage } from '../../../core/trace/coverage.ts';
@@ -28,7 +29,7 @@ export async function withKeysForShards(
   runWithoutFault: (subject: ScenarioUnderTest) => Promise<ScenarioResult>,
 ): Promise<ScenarioUnderTest> {
   const { cluster, workloads, takenNames, harms } = subject;
-  const plan = cluster.programs?.find(({ workload }) => workload)?.workload;
+  const plan = mainWorkloadOwner(cluster.programs)?.workload;
   const entries = Object.values(workloads).filter(({ workload }) => workload === PROGRAM_WORKLOAD);
   const leaders = countLeaders(subject, calm);
   if (!plan || entries.length === 0 || leaders < 2) return subject;

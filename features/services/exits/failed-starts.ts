@@ -5,6 +5,7 @@
  */
 
 import { msg, type Text } from '../../../core/base/errors/message.ts';
+import { mainWorkloadOwner } from '../../../core/plugin/declarations/programs.ts';
 import { isWaivedEverywhere } from '../../../core/rules/waiver.ts';
 import type { RunOptions } from '../../../core/runner/options.ts';
 import type { Step } from '../../../core/scenario/model.ts';
@@ -177,7 +178,7 @@ class StartMonitor {
     if (!program || (this.startingStep === undefined && !(this.isInSetup && hasFinished))) return;
 
     // Skip a workload's adapter, since the workload itself reports the adapter's exit and output.
-    const adapter = scenario.cluster.programs?.find(({ workload }) => workload)?.workload?.adapter;
+    const adapter = mainWorkloadOwner(scenario.cluster.programs)?.workload?.adapter;
     if (program.name === adapter) return;
 
     const { code } = record.data;

@@ -1,7 +1,7 @@
 /** Observes whether the faults of an isolated disk had anything to act on. */
 
 import { observeTears } from '../../../core/runner/annotations/torn-writes.ts';
-import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { commandPrograms, imagePrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { MemberDisks, MemberPowerCut } from '../members/member-disks.ts';
 
@@ -33,7 +33,7 @@ export function powerCutsOf(
 
 function observeUnwrittenDisks({ powerCuts, mounts }: MemberDisks, timelineRun: TimelineRun): void {
   const { faultState, stepTracker, observe } = timelineRun;
-  const { anyReal } = hostsOfMembers(timelineRun);
+  const { anyReal, onlyContainers } = hostsOfMembers(timelineRun);
 
   for (const [id, { path, times }] of faultState.injected) {
     const step = stepTracker.stepAt(path);
@@ -46,8 +46,12 @@ function observeUnwrittenDisks({ powerCuts, mounts }: MemberDisks, timelineRun: 
       ...faultyHosts.map((host) => ({ host, hasWritten: mounts.writtenHosts.has(host) })),
     ];
 
-    for (const { host, hasWritten } of victims.filter((victim) => anyReal.includes(victim.host)))
-      observe({ kind: 'isolated-disk-hit', host, hasWritten }, step);
+    // All that a container writes elsewhere is found too, so an idle disk hides nothing there.
+    const mayBeIdle = step.verb === 'fault' && step.orSkip ? onlyContainers : [];
+    for (const { host, hasWritten } of victims) {
+      if (anyReal.includes(host) && !mayBeIdle.includes(host))
+        observe({ kind: 'isolated-disk-hit', host, hasWritten }, step);
+    }
   }
 }
 
@@ -55,7 +59,10 @@ function hostsOfMembers({ scenario: { cluster } }: TimelineRun) {
   const programs = commandPrograms(cluster).map(({ name }) => name);
   const isReal = (role: string) => programs.includes(role);
   const hosts = cluster.hosts.filter(({ roles }) => roles.some(isReal));
+  const images = imagePrograms(cluster).map(({ name }) => name);
+  const isContainer = (role: string) => images.includes(role);
   return {
+    onlyContainers: hosts.filter(({ roles }) => roles.every(isContainer)).map(({ name }) => name),
     anyReal: hosts.map(({ name }) => name),
     onlyReal: hosts.filter(({ roles }) => roles.every(isReal)).map(({ name }) => name),
   };

@@ -40,8 +40,6 @@ export class Additions {
   private readonly settled: readonly ScalarNode[];
   private readonly doubtedIds: string[] = [];
   readonly readyWithinMs: number | undefined;
-  /** A cluster has only one, so the user's takes the place of a known service's. */
-  readonly hasWorkload: boolean;
   private readonly byService = new Map<string, ServiceAdditions>();
 
   constructor(
@@ -67,12 +65,6 @@ export class Additions {
         if (map) this.byService.set(name, readAdditions(map, reporter));
       }
     }
-
-    const programs = entryOf(cluster, 'programs')?.value;
-    const owners = [...services, ...(programs?.kind === 'map' ? programs.entries : [])];
-    this.hasWorkload = owners.some(
-      ({ value }) => value.kind === 'map' && entryOf(value, 'workload'),
-    );
   }
 
   /** @param id of a key that is not honoured */

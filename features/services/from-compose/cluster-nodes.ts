@@ -26,20 +26,17 @@ export interface ComposedEntry {
 }
 
 /** The program of the group, and its clients. */
-export function programEntries(
-  group: ProgramGroup,
-  hasWorkload: boolean,
-  reading: Reading,
-): ComposedEntry[] {
+export function programEntries(group: ProgramGroup, reading: Reading): ComposedEntry[] {
   const { name, services, known } = group;
   const first = services[0]!;
   const added = services.flatMap((service) => reading.additions.of(service.name).programEntries);
   const hasOwnStates = added.some(({ key }) => key === 'states');
+  const hasKnownWorkload = !!known?.workload && !added.some(({ key }) => key === 'workload');
 
   const derived = entriesOf(first.at, {
     image: first.image,
     ...(!hasOwnStates && known?.keys),
-    ...(hasWorkload && { workload: known!.workload }),
+    ...(hasKnownWorkload && { workload: known.workload }),
     'ready-within': formatMillis(
       Math.max(...services.map((service) => patienceMsOf(service, reading))),
     ),
@@ -58,7 +55,11 @@ export function programEntries(
   const byHost = services.flatMap(({ hosts: names, settings }) =>
     names.map((host) => [host, settings]),
   );
-  const compose = { services: Object.fromEntries(byHost), elsewhere: asClient(first.settings) };
+  const compose = {
+    services: Object.fromEntries(byHost),
+    elsewhere: asClient(first.settings),
+    hasKnownWorkload,
+  };
   const knownClients = Object.entries(known?.clients ?? {}).map(([key, keys]) =>
     clientOf(known!.loginOf ?? first, mapEntry(key, first.at, entriesOf(first.at, keys))),
   );

@@ -10,6 +10,8 @@ import { freeName, type PlannedService, type Reading, repositoryName } from './s
 /** A role of this name would take the selector `each member`. */
 const RESERVED_NAMES = [...SELECTOR_KEYWORDS, 'member'];
 
+const ROLE_NAME = /primary|master|leader|replica|standby|slave|secondary|follower/i;
+
 export interface ProgramGroup {
   readonly name: string;
   readonly services: readonly PlannedService[];
@@ -53,16 +55,42 @@ function setUpKnownServices(
 
   const known = new Map<PlannedService, KnownMembers>();
   for (const kind of unique(services.flatMap((service) => kindOf(service) ?? []))) {
-    const members = services.filter((service) => kindOf(service) === kind);
-    const texts = members.map((service) => textOf.get(service)!);
-    const setup = setUpKnownService(kind, { services: members, texts, projectText });
+    const ofKind = services.filter((service) => kindOf(service) === kind);
+    const stores = splitIntoStores(ofKind, kind, projectText);
 
-    const code = typeof setup === 'string' ? setup : setup.remark;
-    if (code) reading.remarks.push({ code, subject: members[0]!.name, at: members[0]!.at });
-    if (typeof setup === 'string') continue;
-    for (const service of members) known.set(service, { program: kind.program, setup });
+    for (const members of stores) {
+      const first = members[0]!;
+      const suffix = stores.length > 1 ? programName(first) : '';
+      const texts = members.map((service) => textOf.get(service)!);
+      const hasNeighbours = services.some((other) => !other.isJob && !members.includes(other));
+      const setup = setUpKnownService(kind, {
+        services: members,
+        texts,
+        projectText,
+        hasNeighbours,
+        suffix,
+      });
+
+      const code = typeof setup === 'string' ? setup : setup.remark;
+      if (code) reading.remarks.push({ code, subject: first.name, at: first.at });
+      if (typeof setup === 'string') continue;
+      for (const service of members) known.set(service, { program: suffix || kind.program, setup });
+    }
   }
   return known;
+}
+
+/** Services such as `orders-db` and `users-db` are independent, unless a name or a setting suggests replication. */
+function splitIntoStores(
+  services: readonly PlannedService[],
+  { replication }: KnownService,
+  projectText: string,
+): (readonly PlannedService[])[] {
+  const mayReplicate =
+    !replication ||
+    replication.test(projectText) ||
+    services.some(({ name }) => ROLE_NAME.test(name));
+  return mayReplicate ? [services] : groupBy(services, programName);
 }
 
 /** Returns `consul-server` for `consul-server2`. */

@@ -36,8 +36,8 @@ export interface ReadProject extends ComposeCluster {
   /** Those that `docker compose` would be given. */
   readonly namedFiles: readonly string[];
   readonly groups: readonly ProgramGroup[];
-  /** The known service whose workload the cluster has. */
-  readonly loaded: ProgramGroup | undefined;
+  /** The known services that keep data, and so have a workload. */
+  readonly stores: readonly ProgramGroup[];
   readonly clientHost: string;
   /** How long its slowest member may take to become ready. */
   readonly patienceMs: number;
@@ -106,8 +106,8 @@ export function readComposeCluster(
 function describeCluster(services: readonly PlannedService[], at: Span, reading: Reading) {
   const { project, remarks } = reading;
   const groups = groupServices(services, reading);
-  const loaded = chooseWorkload(groups, reading);
-  const programs = groups.flatMap((group) => programEntries(group, group === loaded, reading));
+  const stores = groups.filter(({ known }) => known?.workload);
+  const programs = groups.flatMap((group) => programEntries(group, reading));
 
   const hosts = readHosts(services, reading);
   const allNames = hosts.flatMap(({ name, attachment }) => [
@@ -158,21 +158,9 @@ function describeCluster(services: readonly PlannedService[], at: Span, reading:
     startSteps: startSteps(groups, clientHost, reading),
     images: new Map(images),
     plan: planOf(services, hosts, reading),
-    ...{ groups, loaded, clientHost, remarks },
+    ...{ groups, stores, clientHost, remarks },
     patienceMs: Math.max(...services.map((service) => patienceMsOf(service, reading))),
   };
-}
-
-function chooseWorkload(
-  groups: readonly ProgramGroup[],
-  { additions, remarks }: Reading,
-): ProgramGroup | undefined {
-  if (additions.hasWorkload) return undefined;
-
-  const [loaded, ...others] = groups.filter(({ known }) => known?.workload);
-  for (const { name, at } of others.map(({ services }) => services[0]!))
-    remarks.push({ code: 'other-workload', subject: name, at });
-  return loaded;
 }
 
 function findSavedImage(image: string, directories: readonly string[]): string {

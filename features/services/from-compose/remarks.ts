@@ -18,12 +18,12 @@ const WORDINGS = {
   'several-images': `${NO_WORKLOAD} they have different images`,
   'several-ports': `${NO_WORKLOAD} they listen on different ports`,
   'not-replicated': `${NO_WORKLOAD} nothing shows that they replicate`,
+  'several-servers': `${NO_WORKLOAD} Quorate knows only a single MySQL or MariaDB server`,
   tls: `${NO_WORKLOAD} they use TLS`,
   login: `${NO_WORKLOAD} Quorate does not know how to log in`,
   sharded: `${NO_WORKLOAD} they are sharded`,
   quiet: `${NO_WORKLOAD} their output would not show who leads`,
-  cache: 'gets no workload, since it is set up to keep nothing on its disk',
-  'other-workload': 'gets no workload, since a cluster has only one',
+  cache: 'gets no workload, since it is set up as a cache',
   initiated: 'is initiated by the setup, since no service does that',
 } as const;
 

@@ -4,14 +4,17 @@ import {
   type AnswerPattern,
   isCollectionName,
   listOfValues,
+  NO_MODEL,
   type OperationPlan,
   type Outcome,
   parseIfJson,
   singleValue,
   testMatcher,
+  type WorkloadPlan,
   withoutMiddle,
 } from '../../../core/plugin/guest.ts';
 import type { Matcher } from '../../../core/plugin/index.ts';
+import { fieldAt, ownValuesIn } from './read-values.ts';
 import type { Answer } from './send.ts';
 
 const MAX_QUOTED_LENGTH = 100;
@@ -21,18 +24,29 @@ const MAX_REAL_QUOTED_LENGTH = 1_000;
 /** Operations of the built-in models that return no value, unless `output` names a field. */
 const WRITES = ['write', 'put', 'delete', 'add', 'append', 'enqueue', 'cas'];
 
+interface AnswerContext extends Pick<WorkloadPlan, 'model' | 'firstValue'> {
+  readonly isReal: boolean;
+}
+
+interface Reading {
+  readonly operation: OperationPlan;
+  readonly context: AnswerContext;
+  /** Quotes the response. */
+  readonly why: string;
+}
+
 export function outcomeOf(
   answer: Answer,
   operation: OperationPlan,
-  { model, isReal }: { readonly model: string; readonly isReal: boolean },
+  context: AnswerContext,
 ): Outcome {
   if ('why' in answer) {
-    const { why, wasSent } = answer;
-    return wasSent ? { end: 'unknown', why } : { end: 'failed', why, isUnsent: true };
+    const { wasSent, ...details } = answer;
+    return wasSent ? { end: 'unknown', ...details } : { end: 'failed', ...details, isUnsent: true };
   }
 
   const { code, text, errors } = answer;
-  const { name, ok, empty, mismatch, failed, unknown, output: field } = operation;
+  const { ok, empty, mismatch, failed, unknown } = operation;
   const isHttp = operation.run === undefined;
 
   const isAmong = (patterns: readonly AnswerPattern[] = []) =>
@@ -43,40 +57,60 @@ export function outcomeOf(
     );
 
   const said = (errors || text).trim().replace(/\s+/g, ' ');
-  const quoted = isReal
+  const quoted = context.isReal
     ? withoutMiddle(said, MAX_REAL_QUOTED_LENGTH)
     : said.slice(0, MAX_QUOTED_LENGTH);
   const why = `${isHttp ? 'status' : 'exit code'} ${code}${quoted && `: ${quoted}`}`;
   if (isAmong(unknown)) return { end: 'unknown', why };
   if (isAmong(failed)) return { end: 'failed', why };
-  const isBuiltInWrite = !/[./\\]/.test(model) && WRITES.includes(name);
 
-  // A compare-and-set whose response lacks the key or the field counts as not applied.
-  const acknowledged = (output: unknown): Outcome => {
-    if (isBuiltInWrite && name === 'cas') return { end: 'acknowledged', output: Boolean(output) };
-    if (isBuiltInWrite || !isCollectionName(model)) return { end: 'acknowledged', output };
-    const values = listOfValues(output);
-    if (values) return { end: 'acknowledged', output: values };
-    return { end: 'unknown', why: `${why}, which is not a list of values` };
-  };
-
-  if (isAmong(empty)) return acknowledged(null);
-  if (isAmong(mismatch)) return acknowledged(false);
+  const reading = { operation, context, why };
+  if (isAmong(empty)) return acknowledged(null, reading);
+  if (isAmong(mismatch)) return acknowledged(false, reading);
 
   const isOk = ok ? isAmong(ok) : isHttp ? code >= 200 && code < 300 : code === 0;
-  if (!isOk) return { end: 'unknown', why };
-  if (field === undefined && isBuiltInWrite) return acknowledged(name === 'cas' || undefined);
+  return isOk ? outcomeOfSuccess(text, reading) : { end: 'unknown', why };
+}
+
+function outcomeOfSuccess(text: string, reading: Reading): Outcome {
+  const { operation, context, why } = reading;
+  const { name, output: field } = operation;
+  if (context.model === NO_MODEL) return acknowledged(undefined, reading);
+  if (field === undefined && isBuiltInWrite(reading))
+    return acknowledged(name === 'cas' || undefined, reading);
 
   const content = parseIfJson(text);
-  if (field === undefined) return acknowledged(singleValue(content));
+  // The values that a truncated response lacks would count as lost.
+  if (context.firstValue !== undefined && typeof content === 'string' && /^[[{]/.test(content))
+    return { end: 'unknown', why: `${why}, which is not valid JSON` };
+  if (field === undefined) return acknowledged(singleValue(content), reading);
 
-  const found = field.split('.').reduce<unknown>((holder, key) => Object(holder)[key], content);
+  const found = fieldAt(content, field);
   // Taken for an empty list, a misspelt field would look like the loss of all data.
-  const lacksList = found === undefined && isCollectionName(model) && !isBuiltInWrite;
-  if (typeof content !== 'object' || content === null || lacksList) {
+  const lacksList = found === undefined && returnsList(reading);
+  if (typeof content !== 'object' || content === null || lacksList)
     return { end: 'unknown', why: `${why}, which is no JSON with the field ${field}` };
-  }
-  return acknowledged(singleValue(found));
+  return acknowledged(singleValue(found), reading);
+}
+
+function acknowledged(output: unknown, reading: Reading): Outcome {
+  // A compare-and-set whose response lacks the key or the field counts as not applied.
+  if (isBuiltInWrite(reading) && reading.operation.name === 'cas')
+    return { end: 'acknowledged', output: Boolean(output) };
+  if (!returnsList(reading)) return { end: 'acknowledged', output };
+
+  const { firstValue } = reading.context;
+  const values = firstValue === undefined ? listOfValues(output) : ownValuesIn(output, firstValue);
+  if (values) return { end: 'acknowledged', output: values };
+  return { end: 'unknown', why: `${reading.why}, which is not a list of values` };
+}
+
+function isBuiltInWrite({ operation, context }: Reading): boolean {
+  return !/[./\\]/.test(context.model) && WRITES.includes(operation.name);
+}
+
+function returnsList(reading: Reading): boolean {
+  return isCollectionName(reading.context.model) && !isBuiltInWrite(reading);
 }
 
 /** `^` and `$` match at every line, so a pattern for an empty answer would also match after the newline of `7\n`. */

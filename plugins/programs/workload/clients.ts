@@ -1,33 +1,40 @@
 /** Defines a service for the program that has a `workload`, so that `assess` and `explore` can run its clients. */
 
 import {
+  hasKnownWorkload,
   hostsWithRole,
   isCollectionName,
+  knownWorkloadName,
   loadModel,
+  mainWorkloadOwner,
   type ProgramPlan,
   sharedWorkload,
+  TIMED_OUT,
   type WorkloadPlan,
 } from '../../../core/plugin/guest.ts';
 import type {
   ClusterPlan,
   PluginDefinition,
+  System,
   WorkloadDefinition,
 } from '../../../core/plugin/index.ts';
 import type { HandOver } from '../../../core/plugin/internal.ts';
 import { leadingStatesOf } from '../role.ts';
 import { adapterInvariant, requireAdapter, startAdapter } from './adapter.ts';
 import { outcomeOf } from './answers.ts';
-import { send } from './send.ts';
+import { Login } from './login.ts';
+import { type Answer, send, type Target } from './send.ts';
 
 /** Election attempts allowed per host. Each attempt elects the target with a probability of at least 1 / hosts. */
 const ROUNDS_PER_HOST = 8;
 
 const WORKLOAD = 'node/clients';
+const TIMEOUTS = 'requests that a running, reachable server did not answer within `timeout`';
 
 export function serviceOf(
   programs: readonly ProgramPlan[],
 ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms' | 'invariants'> {
-  const served = programs.find(({ workload }) => workload);
+  const served = mainWorkloadOwner(programs);
   if (!served?.workload) return {};
 
   const { name, workload } = served;
@@ -37,6 +44,9 @@ export function serviceOf(
   );
   const entry = (cluster: ClusterPlan, options?: object) =>
     hostsWithRole(name, cluster).length > 0 ? { workload: WORKLOAD, ...options } : undefined;
+  const ofKnownStores = programs
+    .filter(hasKnownWorkload)
+    .map((store) => [knownWorkloadName(store.name), workloadOf(store, store.workload!, undefined)]);
 
   return {
     storms: {
@@ -44,7 +54,10 @@ export function serviceOf(
         clients: entry(cluster, hostsWithRole(name, cluster).length > 1 ? { staying: true } : {}),
       }),
     },
-    workloads: { clients: workloadOf(served, workload, adapter) },
+    workloads: {
+      clients: workloadOf(served, workload, adapter),
+      ...Object.fromEntries(ofKnownStores),
+    },
     ...(adapter && { invariants: { adapter: adapterInvariant(adapter) } }),
     service: {
       name,
@@ -60,11 +73,24 @@ function workloadOf(
   plan: WorkloadPlan,
   adapter: ProgramPlan | undefined,
 ): WorkloadDefinition {
-  const { model, operations } = plan;
+  const { model, operations, firstValue, login, mustAnswer = false } = plan;
+  const logins = new WeakMap<System, Login>();
+  const sendInSession = (
+    sys: System,
+    target: Target,
+    sendTo: (target: Target) => Promise<Answer>,
+  ) =>
+    login
+      ? logins
+          .getOrInsertComputed(sys, () => new Login(sys, login))
+          .run(target, (session) => sendTo({ ...target, session }))
+      : sendTo(target);
+
   const shared = sharedWorkload({
     role: name,
     model,
     operations,
+    firstValue,
     defaults: plan,
     pinsByDefault: isCollectionName(model),
     offersBursts: true,
@@ -72,15 +98,19 @@ function workloadOf(
     async perform(sys, request) {
       const operation = operations.find((known) => known.name === request.op)!;
       const recipient = adapter ? { server: '127.0.0.1', port: adapter.http } : { port: http };
-      const answer = await send(sys, operation, { ...request }, { ...request, ...recipient });
+      const answer = await sendInSession(sys, { ...request, ...recipient }, (target) =>
+        send(sys, operation, { ...request }, target),
+      );
       if (adapter && 'why' in answer) requireAdapter(sys, adapter);
-      return outcomeOf(answer, operation, { model, isReal: command !== undefined });
+      return outcomeOf(answer, operation, { model, firstValue, isReal: command !== undefined });
     },
   });
 
   return {
     ...shared,
     ...(adapter && { prepare: (sys) => startAdapter(sys, adapter) }),
+    countsTimeouts: true,
+    measures: { [TIMED_OUT]: { about: TIMEOUTS, unit: 'count', isHarm: mustAnswer } },
     example: { workload: WORKLOAD },
   };
 }

@@ -4,7 +4,7 @@ import {
   asShownOnTerminal,
   expandPlaceholders,
   HttpError,
-  type OperationPlan,
+  type RequestPlan,
   request,
 } from '../../../core/plugin/guest.ts';
 import type { System } from '../../../core/plugin/index.ts';
@@ -13,23 +13,39 @@ export interface Target {
   readonly server: string;
   readonly port: number | undefined;
   readonly timeoutMs: number;
+  readonly followsRedirects?: boolean;
+  readonly session?: Session;
+}
+
+/** The result of a login. */
+export interface Session {
+  /** The value of `${{ login }}`. */
+  readonly token: string;
+  /** Each as `name=value`. */
+  readonly cookies: readonly string[];
 }
 
 export type Answer =
   /** `code` is the HTTP status or the exit code. `errors` is the command's stderr. */
-  | { readonly code: number; readonly text: string; readonly errors: string }
+  | {
+      readonly code: number;
+      readonly text: string;
+      readonly errors: string;
+      readonly cookies?: readonly string[];
+    }
   /** There is no answer. */
-  | { readonly why: string; readonly wasSent: boolean };
+  | { readonly why: string; readonly wasSent: boolean; readonly isTimeout?: boolean };
 
 type Fill = (template: string) => string;
 
 export function send(
   sys: System,
-  operation: OperationPlan,
+  operation: RequestPlan,
   values: Readonly<Record<string, unknown>>,
   target: Target,
 ): Promise<Answer> {
-  const fill: Fill = (template) => expandPlaceholders(template, (name) => String(values[name]));
+  const known: typeof values = { server: target.server, ...values, login: target.session?.token };
+  const fill: Fill = (template) => expandPlaceholders(template, (name) => String(known[name]));
   const { run } = operation;
   return run === undefined
     ? sendRequest(sys, operation, fill, target)
@@ -38,14 +54,15 @@ export function send(
 
 async function sendRequest(
   sys: System,
-  { http = '', body, headers = {} }: OperationPlan,
+  { http = '', body, headers = {} }: RequestPlan,
   fill: Fill,
-  { server, port, timeoutMs }: Target,
+  { server, port, timeoutMs, followsRedirects, session }: Target,
 ): Promise<Answer> {
   const [, method, path] = /^(\S+) (.*)/.exec(fill(http))!;
   const filled = Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name, fill(value)]),
   );
+  if (session?.cookies.length) filled.Cookie ??= session.cookies.join('; ');
 
   const content = body === undefined ? undefined : fill(body);
   if (content !== undefined && !Object.keys(headers).some((name) => /^content-type$/i.test(name))) {
@@ -53,12 +70,19 @@ async function sendRequest(
   }
 
   try {
-    const options = { method, headers: filled, body: content, timeoutMs };
+    const options = {
+      method,
+      headers: filled,
+      body: content,
+      timeoutMs,
+      followRedirects: followsRedirects,
+    };
     const response = await request(sys, `http://${server}:${port}${path}`, options);
-    return { code: response.status, text: response.text(), errors: '' };
+    const cookies = response.headers.get('set-cookie')?.match(/^[^;\n]+/gm) ?? [];
+    return { code: response.status, text: response.text(), errors: '', cookies };
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
-    return { why: error.message, wasSent: error.wasSent };
+    return { why: error.message, wasSent: error.wasSent, isTimeout: error.isTimeout };
   }
 }
 
@@ -79,7 +103,7 @@ async function runCommand(sys: System, line: string, { timeoutMs }: Target): Pro
 
   const { code, signal } = await exited;
   timer.cancel();
-  if (hasTimedOut) return { why: `no answer in ${timeoutMs} ms`, wasSent: true };
+  if (hasTimedOut) return { why: `no answer in ${timeoutMs} ms`, wasSent: true, isTimeout: true };
   if (signal) return { why: `ended by SIG${signal}`, wasSent: true };
 
   const textOf = (parts: Uint8Array[]) => asShownOnTerminal(Buffer.concat(parts).toString());

@@ -1,11 +1,11 @@
 # All members lose power at once while clients write. This finds a service that acknowledges a write before it is on a
 # disk. It needs /dev/fuse.
 # It does not prove that writes survive a failover. `quorate explore cluster.yaml --allow-commands` tests that.
-name: no acknowledged write is lost when all members lose power
+name: own-store loses no acknowledged write when all members lose power
 cluster: ./cluster.yaml
 
 # Clients that write throughout the timeline, and read everything back from each server at the end.
-workloads: { users: { workload: node/clients, host: own-client } }
+workloads: { users: { workload: own-workload, host: own-client } }
 
 timeline:
   - { expect: { measure: users.acknowledged-writes, is: at least 5 }, within: 2m }

@@ -8,10 +8,10 @@ import { ETCD } from './etcd.ts';
 import { MONGODB } from './mongodb.ts';
 import { REDIS, SENTINEL } from './redis.ts';
 import { type KnownService, type KnownSetup, type Members, mentions } from './setup.ts';
-import { POSTGRES } from './sql.ts';
+import { MYSQL, POSTGRES } from './sql.ts';
 
 /** A Sentinel's command may match Redis's pattern too, so it comes first. */
-const KNOWN_SERVICES = [ETCD, SENTINEL, REDIS, POSTGRES, MONGODB];
+const KNOWN_SERVICES = [ETCD, SENTINEL, REDIS, POSTGRES, MYSQL, MONGODB];
 
 export function findKnownService(service: PlannedService, text: string): KnownService | undefined {
   const repository = repositoryName(service.image);

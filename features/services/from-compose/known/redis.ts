@@ -1,13 +1,23 @@
 /** Redis and its Sentinel, with the states and workload of `init --cluster redis`. */
 
 import { argvOfService, hostNames, type Plain } from '../service.ts';
-import { commonValue, joinCommand, type KnownService, mentions, starter } from './setup.ts';
+import {
+  commonValue,
+  joinCommand,
+  type KnownService,
+  type Members,
+  mentions,
+  starter,
+} from './setup.ts';
 
 const REDIS_PORT = /(?:(?:--|^)port |REDIS_PORT_NUMBER=)(\d+)/m;
 
 /** `save ""` with no later `save`. In a command that is a list, the empty word leaves only blanks. */
 const NO_SNAPSHOTS = /(?:--|^)save +(?:""|''|(?=$| +[^\s\d"']))(?!.*(?:--|^)save +["']?\d)/ms;
 const APPEND_ONLY = /appendonly\W+yes/i;
+const SNAPSHOTS = /(?:--|^)save +["']?\d/m;
+const EVICTION = /maxmemory-policy\W+allkeys/i;
+const REPLICATION = /replicaof|slaveof|REDIS_MASTER_HOST|cluster-enabled yes/i;
 
 export const SENTINEL: KnownService = {
   program: 'Sentinel',
@@ -28,7 +38,9 @@ export const REDIS: KnownService = {
   image: /^redis$/,
   server: /redis-server|^\S+\.conf\b/,
   obstacles: { tls: /tls-port|REDIS_TLS/, login: /aclfile/, sharded: /cluster-enabled yes/ },
-  setUp({ services, texts, projectText }) {
+  replication: REPLICATION,
+  setUp(members) {
+    const { services, texts, projectText, suffix } = members;
     // A password that is only in a file stays there.
     const commands = services.map((service) => argvOfService(service).join(' '));
     const password = commonValue(commands, /--requirepass ((?!--)[^\s$'"]+)(?!\S)/, '');
@@ -37,26 +49,42 @@ export const REDIS: KnownService = {
     const port = commonValue(texts, REDIS_PORT, '6379');
     const isAlone = hostNames(services).length === 1;
     if (port === undefined) return 'several-ports';
-    if (!isAlone && !/replicaof|slaveof|REDIS_MASTER_HOST/i.test(projectText))
-      return 'not-replicated';
+    if (!isAlone && !REPLICATION.test(projectText)) return 'not-replicated';
 
-    const { states, standing, workload } = starter('redis').Redis as Record<string, Plain>;
-    const operations = redisOperations(workload!.operations as Plain, isAlone);
-    const isCache = texts.every((text) => NO_SNAPSHOTS.test(text) && !APPEND_ONLY.test(text));
+    const name = `Cli${suffix}`;
+    const { states, standing, workload } = starter('redis', { Cli: name }).Redis as Record<
+      string,
+      Plain
+    >;
+    const operations = redisOperations(workload!.operations as Plain, name, isAlone);
     const login = password ? ['--no-auth-warning', '-a', password] : [];
     const client = joinCommand(['redis-cli', '-p', port, ...login]);
     return {
       keys: { poll: { command: `${client} info replication` }, states, standing },
       leaderState: 'master',
-      ...(isCache ? { remark: 'cache' } : { workload: { ...workload, operations } }),
-      clients: { Cli: { entrypoint: client } },
+      ...(isCache(members) ? { remark: 'cache' } : { workload: { ...workload, operations } }),
+      clients: { [name]: { entrypoint: client } },
     };
   },
 };
 
+/** A cache saves nothing or evicts any key, or is an application's single Redis without a volume or a setting for its data. */
+function isCache({ services, texts, hasNeighbours }: Members): boolean {
+  if (mentions(texts, APPEND_ONLY)) return false;
+  if (texts.every((text) => NO_SNAPSHOTS.test(text) || EVICTION.test(text))) return true;
+
+  const hasVolume = services.some(({ settings }) =>
+    settings.volumes.some(
+      ({ isReadOnly, isInMemory, inline }) => !isReadOnly && !isInMemory && !inline,
+    ),
+  );
+  const isAlone = hostNames(services).length === 1;
+  return hasNeighbours && isAlone && !hasVolume && !mentions(texts, SNAPSHOTS);
+}
+
 /** They describe the answers, since `redis-cli` exits with 0 after an error, and has had `-e` only since 6.2. */
-function redisOperations({ add }: Plain, isAlone: boolean): Plain {
-  const send = (command: string) => `Cli -h \${{ server }} ${command}`;
+function redisOperations({ add }: Plain, client: string, isAlone: boolean): Plain {
+  const send = (command: string) => `${client} -h \${{ server }} ${command}`;
   const withoutWait = {
     run: send('sadd quorate_items ${{ value }}'),
     ok: { text: { matches: '^1$' } },

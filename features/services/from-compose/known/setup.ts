@@ -13,6 +13,10 @@ export interface Members {
   readonly texts: readonly string[];
   /** The same for the whole project, since a job may be what joins the members. */
   readonly projectText: string;
+  /** Whether the project has other members too. */
+  readonly hasNeighbours: boolean;
+  /** For the names of its clients. Empty unless the project has several stores of this kind. */
+  readonly suffix: string;
 }
 
 export interface KnownSetup {
@@ -34,15 +38,24 @@ export interface KnownService {
   readonly image: RegExp;
   /** Matches a command that starts the server. Other services may use the image for its tools. */
   readonly server: RegExp;
+  /** Set if a project may have several independent stores of this kind. It then has no such sign. */
+  readonly replication?: RegExp;
   /** The signs of a setup that Quorate cannot follow, by the remark that says so. */
   readonly obstacles: Partial<Record<RemarkCode, RegExp>>;
   /** Returns a remark if it cannot follow how the members are set up. */
   setUp(members: Members): KnownSetup | RemarkCode;
 }
 
-/** The `programs` of `init --cluster NAME`. They write to a table or key `items`, which the user's application may have too. */
-export function starter(name: string): Readonly<Record<string, Plain>> {
-  return parse(starterCluster(name).replace(/\bitems\b/g, 'quorate_items')).programs;
+/**
+ * The `programs` of `init --cluster NAME`. They write to a table or key `items`, which the user's application may have too.
+ * @param renamed further words to replace
+ */
+export function starter(
+  name: string,
+  renamed: Readonly<Record<string, string>> = {},
+): Readonly<Record<string, Plain>> {
+  const words = new Map(Object.entries({ items: 'quorate_items', ...renamed }));
+  return parse(starterCluster(name).replace(/\w+/g, (word) => words.get(word) ?? word)).programs;
 }
 
 /** The inverse of `splitCommand`. */

@@ -285,9 +285,9 @@ test.each<[object, string]>([
   [{ a: { image: 'postgres' }, b: { image: 'postgres' } }, 'nothing shows that they replicate'],
   [{ a: { image: 'redis', command: '--tls-port 1' } }, 'they use TLS'],
   [{ a: { image: 'redis', command: '--requirepass $UNSET --save 1' } }, 'how to log in'],
-  [{ a: { image: 'redis', command: '--save "" --appendonly no' } }, 'keep nothing'],
-  [{ a: { image: 'redis', command: ['redis-server', '--save', ''] } }, 'keep nothing'],
-  [{ a: { image: 'redis', command: `sh -c "redis-server --save ''"` } }, 'keep nothing'],
+  [{ a: { image: 'redis', command: '--save "" --appendonly no' } }, 'as a cache'],
+  [{ a: { image: 'redis', command: ['redis-server', '--save', ''] } }, 'as a cache'],
+  [{ a: { image: 'redis', command: `sh -c "redis-server --save ''"` } }, 'as a cache'],
   [
     { a: { image: 'postgres', environment: { POSTGRES_PASSWORD_FILE: '/built/in' } } },
     'how to log in',

@@ -220,6 +220,7 @@ export const MEASURES: ReadonlyMap<string, string> = new Map(
     'longest-gap': '最长无确认时间',
     'longest-outage': '最长中断时间',
     unserved: '从未得到服务的对象',
+    'timed-out': '超时的请求',
     rate: '吞吐量',
     'took-place': '无响应但已执行的操作',
     unexplained: '无人请求的写入',

@@ -1,0 +1,40 @@
+/** Tells whether a server could have answered a request, so that a fault of the server itself is not counted against it. */
+
+import type { Period } from '../../plugin/declarations/workload.ts';
+import type { LinkRule } from '../../simulator/host/network/links.ts';
+import type { RunContext } from '../run-context.ts';
+import { Downtimes } from './audit/downtimes.ts';
+
+export interface SentRequest extends Period {
+  /** The client's host. */
+  readonly client: string;
+  readonly server: string;
+  readonly serverRole: string;
+}
+
+export class Reachability {
+  private readonly downtimes: Downtimes;
+
+  /** Call before the run. */
+  constructor(private readonly context: RunContext) {
+    this.downtimes = new Downtimes(context);
+  }
+
+  /** Whether the server ran throughout the request, and no fault affected its link to the client. */
+  couldAnswer({ client, server, serverRole, from, to }: SentRequest): boolean {
+    const overlaps = (fromUs = Infinity, toUs = Infinity) => fromUs <= to && toUs >= from;
+    const downtimes = this.downtimes.of(server, [serverRole]);
+    if (downtimes.some(({ fromUs, toUs }) => overlaps(fromUs, toUs))) return false;
+
+    const { linksOf, injected } = this.context.faultState;
+    const isOnPath = (rule: LinkRule) => joins(rule, client, server) || joins(rule, server, client);
+    return ![...linksOf].some(([fault, rules]) => {
+      const { beganAt, endedAt } = injected.get(fault)?.times ?? {};
+      return rules.some(isOnPath) && overlaps(beganAt, endedAt);
+    });
+  }
+}
+
+function joins({ from, to }: LinkRule, sender: string, receiver: string): boolean {
+  return sender !== receiver && from.includes(sender) && to.includes(receiver);
+}

@@ -1,0 +1,46 @@
+/** The verdicts of a real matrix with two variables, as a grid. Its cells run once each, so their metrics say little. */
+
+import { english } from '../../core/base/errors/message.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import { isRealRun, outcomeMark, summarizeFailure } from '../outcome.ts';
+import { sanitizeLine } from '../text/clean.ts';
+import type { Style } from '../text/style.ts';
+import { formatTable } from '../text/width.ts';
+import type { MatrixTable } from './matrix.ts';
+
+export function isGrid({ variables, rows }: MatrixTable): boolean {
+  return variables.length === 2 && rows.every(({ run, seeds }) => seeds === 1 && isRealRun(run));
+}
+
+/** A line for each cell that has not passed follows the grid. A cell that has not run is empty. */
+export function formatMatrixGrid({ title, variables, rows }: MatrixTable, style: Style): string[] {
+  const [down = '', across = ''] = variables;
+  const runs = rows.map(({ run }) => run);
+  const valuesOf = (variable: string) => unique(runs.map(({ cell }) => cell[variable]!));
+  const markAt = (row: string, column: string) => {
+    const run = runs.find(({ cell }) => cell[down] === row && cell[across] === column);
+    return run ? outcomeMark(run) : '';
+  };
+
+  const columns = valuesOf(across);
+  const [head = '', ...lines] = formatTable([
+    [down, ...columns].map(sanitizeLine),
+    ...valuesOf(down).map((row) => [
+      sanitizeLine(row),
+      ...columns.map((column) => markAt(row, column)),
+    ]),
+  ]);
+
+  const failures = runs.filter(({ passed }) => !passed);
+  const describe = (run: ScenarioResult) =>
+    sanitizeLine(`${run.cell[down]}, ${run.cell[across]}: ${summarizeFailure(run.failure!)}`);
+  return [
+    '',
+    ` ${english(title)}:`,
+    `   ${style.dim(head)}`,
+    ...lines.map((line) => `   ${line}`),
+    ...(failures.length > 0 ? [''] : []),
+    ...failures.map((run) => `   ${style.red(outcomeMark(run))} ${describe(run)}`),
+  ];
+}

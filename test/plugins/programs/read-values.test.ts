@@ -1,0 +1,33 @@
+/** The workload's values in responses of many shapes. */
+
+import { expect, test } from 'vitest';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { ownValuesIn } from '../../../plugins/programs/workload/read-values.ts';
+
+const FIRST = 7_000_001;
+
+const recordOf = (ref: number, id: number) => ({
+  id,
+  ref,
+  title: `order ${ref}, or ${ref} again`,
+  created: `2026-01-01T10:00:00.${FIRST + id}Z`,
+});
+
+const SHAPES: Record<string, (values: number[]) => unknown> = {
+  numbers: (values) => [3, ...values],
+  strings: (values) => ({ data: values.map((value) => `order-${value}`) }),
+  records: (values) => ({ latest: values.at(-1), page: { items: values.map(recordOf) } }),
+  'records by id': (values) =>
+    Object.fromEntries(values.map((value, at) => [`id-${at}`, recordOf(value, at)])),
+  rows: (values) => values.map((value, at) => [at, value, 'open']),
+  'rows with the value twice': (values) => values.map((value) => [value, `/orders/${value}`]),
+  html: (values) => values.map((value) => `<li>${value}</li>`).join(''),
+};
+
+test.each(Object.keys(SHAPES))('%s yield each stored value, as often as it is stored', (shape) => {
+  const random = new RandomStream(1, shape);
+  for (let round = 0; round < 200; round++) {
+    const values = Array.from({ length: random.int(0, 8) }, () => FIRST + random.int(0, 20));
+    expect(ownValuesIn(SHAPES[shape]!(values), FIRST)).toEqual(values);
+  }
+});
