@@ -1,9 +1,9 @@
 /** The verdicts of a real matrix with two variables, as a grid. Its cells run once each, so their metrics say little. */
 
 import { english } from '../../core/base/errors/message.ts';
-import { unique } from '../../core/base/util/lists.ts';
+import { maxBy, unique } from '../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
-import { isRealRun, outcomeMark, summarizeFailure } from '../outcome.ts';
+import { isRealRun, outcomeMark } from '../outcome.ts';
 import { sanitizeLine } from '../text/clean.ts';
 import type { Style } from '../text/style.ts';
 import { formatTable } from '../text/width.ts';
@@ -34,7 +34,7 @@ export function formatMatrixGrid({ title, variables, rows }: MatrixTable, style:
 
   const failures = runs.filter(({ passed }) => !passed);
   const describe = (run: ScenarioResult) =>
-    sanitizeLine(`${run.cell[down]}, ${run.cell[across]}: ${summarizeFailure(run.failure!)}`);
+    sanitizeLine(`${run.cell[down]}, ${run.cell[across]}: ${describeFailure(run)}`);
   return [
     '',
     ` ${english(title)}:`,
@@ -43,4 +43,15 @@ export function formatMatrixGrid({ title, variables, rows }: MatrixTable, style:
     ...(failures.length > 0 ? [''] : []),
     ...failures.map((run) => `   ${style.red(outcomeMark(run))} ${describe(run)}`),
   ];
+}
+
+/** Prefers the name of the step or group that has the failed check, since the user has said there what it means. */
+function describeFailure({ failure, steps }: ScenarioResult): string {
+  const { at, message, actual } = failure!;
+  const named = steps.filter(({ name, passed, setup }) => name && !passed && !setup);
+  const above = named.filter(({ file, line }) => file === at.file && line <= at.line);
+  const owner = maxBy(above, ({ line }) => line) ?? named.at(-1);
+
+  if (!owner || actual === undefined) return message;
+  return `expected "${owner.name}", but ${actual.split('\n')[0]}`;
 }

@@ -56,7 +56,8 @@ export function planApplication(
   if (writing && (writing.service !== service || writing.port !== port))
     reject('--write', 'it must go to the same service and port as `--read`');
 
-  const pace = { every: '200ms', timeout: '10s', 'must-answer': true };
+  // Enough clients to fill a pool of connections while a dependency hangs.
+  const pace = { clients: 10, every: '600ms', timeout: '10s', 'must-answer': true };
   const workload = writing
     ? {
         model: 'set',

@@ -41,11 +41,12 @@ matrix:
         - { fault: pause, process: each member, host: "${{ matrix.service }}" }
         - { wait: "${{ params.limit }}" }
         - { wait: 3s }
+    # Long enough for most retries to give up.
     - name: partition
       steps:
         - { fault: partition, between: ["${{ matrix.service }}", rest] }
         - { wait: "${{ params.limit }}" }
-        - { wait: 3s }
+        - { wait: 20s }
     # It needs /dev/fuse. `if possible` allows a service that has no data to lose.
     - name: power cut
       steps:
