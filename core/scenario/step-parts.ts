@@ -92,6 +92,8 @@ export interface FaultTrigger {
   readonly when: 'before' | 'after';
   readonly subject: { readonly call: string } | { readonly event: string };
   readonly nth: number;
+  /** A pattern for the file of a real process's call. */
+  readonly path?: string;
   /** True if the subject is a remote call, for which the fault itself waits. */
   readonly isAtCall?: boolean;
   /** Matchers for the fields of the event. */

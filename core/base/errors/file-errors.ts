@@ -217,6 +217,22 @@ export const FILE_ERRORS = {
       '`dir` names a simulated directory, so the fault cannot affect the real process on {host}',
     hint: 'Remove `dir`. The fault then affects the whole data directory of the host.',
   },
+  'cluster/unseen-call': {
+    message: 'the `{call}` calls of a real process are not seen, so they cannot trigger a fault',
+    hint: 'Use `write`, `fsync`, `rename` or `unlink`, or an event such as `node/printed`.',
+  },
+  'cluster/call-without-disk': {
+    message: 'the `{call}` calls of a real process are seen only on an isolated disk',
+    hint: 'Set `disk: { isolated: true }` in the cluster.',
+  },
+  'cluster/path-outside-disk': {
+    message: '`{path}` is not a path within the data directory, outside which no call is seen',
+    hint: "Give the file's name or the end of its path, such as `wal/*.log`.",
+  },
+  'cluster/path-of-simulated-call': {
+    message: '`path` cannot select among the `{call}` calls of a simulated process',
+    hint: 'Remove `path`, and select the call with `nth`.',
+  },
   'cluster/member-traffic': {
     message:
       'the fault `{fault}` would affect only traffic between real processes, which does not pass through Quorate',

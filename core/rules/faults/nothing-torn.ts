@@ -92,7 +92,7 @@ export function examples(): Example[] {
     },
     {
       shows: 'a note of another rule does not replace this one',
-      earlier: [{ kind: 'trigger-at-real-call', host: 'm1', call: 'write' }],
+      earlier: [{ kind: 'client-data-spared', host: 'm1' }],
       observation: attempt,
       gives: { says: 'tore no write' },
     },

@@ -4,7 +4,7 @@
  *
  * On an isolated disk, the fault reaches the process. It still tests nothing if the service keeps its data elsewhere.
  *
- * Decided in core/timeline/steps/missed-effects.ts, features/services/faults/idle-faults.ts and
+ * Decided in core/timeline/steps/missed-effects.ts and real-trigger.ts, features/services/faults/idle-faults.ts and
  * features/services/outside-data/spared-data.ts.
  */
 
@@ -14,8 +14,8 @@ import { isAboutTraffic } from './missed-effect.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
-    /** A fault has its trigger at a system call of a real process. */
-    'trigger-at-real-call': { host: string; call: string };
+    /** A fault with `if possible` has begun to wait for a call that a real process may make, or has fired. */
+    'real-call-awaited': { host: string; call: string; hasFired: boolean };
     /** A fault or an unsynced power failure has hit the isolated disk of a real process. */
     'isolated-disk-hit': { host: string; hasWritten: boolean };
     /** Without isolated disks, a power failure has hit a host on which only a real client has used the data directory. */
@@ -28,6 +28,7 @@ declare module '../../base/observation.ts' {
 const NOT_AFFECTED = msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`;
 const KEEPS_DATA = msg`[keeps-unsynced-data] is killed, but loses no unsynced data`;
 const ISOLATE_DISK = msg`[add-synced] Set \`disk: { isolated: true }\` in the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`;
+export const SEEN_CALLS = msg`[only-data-calls-seen] Of a real process, only \`write\`, \`fsync\`, \`rename\` and \`unlink\` in its data directory are seen, and no writes through \`mmap\`.`;
 
 export const realDisk: Rule = {
   code: 'check/real-disk',
@@ -57,12 +58,11 @@ export const realDisk: Rule = {
         msg`[set-clock-elsewhere] Set the clock of a host that runs no real process.`,
       ),
 
-    'trigger-at-real-call': ({ host, call }) =>
-      inStep(
-        host,
-        msg`[calls-not-seen] cannot fire this trigger, because its \`${call}\` calls are not seen`,
-        msg`[trigger-on-printed] Use \`after: { event: node/printed }\`, with the \`text\` to wait for.`,
-      ),
+    'real-call-awaited'({ host, call, hasFired }) {
+      if (hasFired) return 'withdrawn';
+      const outcome = msg`[call-never-seen] was not seen to make this \`${call}\` call, so the fault never fired`;
+      return inStep(host, outcome, SEEN_CALLS);
+    },
 
     'isolated-disk-hit'({ host, hasWritten }) {
       if (hasWritten) return 'withdrawn';
@@ -134,9 +134,14 @@ export function examples(): Example[] {
       gives: 'nothing',
     },
     {
-      shows: 'a trigger at one of its calls',
-      observation: { kind: 'trigger-at-real-call', host: 'm1', call: 'fsync' },
-      gives: { says: 'its `fsync` calls are not seen' },
+      shows: 'an optional fault has waited in vain for one of its calls',
+      observation: { kind: 'real-call-awaited', host: 'm1', call: 'fsync', hasFired: false },
+      gives: { says: 'was not seen to make this `fsync` call' },
+    },
+    {
+      shows: 'the call has fired the fault',
+      observation: { kind: 'real-call-awaited', host: 'm1', call: 'fsync', hasFired: true },
+      gives: 'withdrawal',
     },
     {
       shows: 'the service keeps its data elsewhere',

@@ -172,7 +172,7 @@ function untilSchema(): JsonSchema {
 }
 
 function triggerSchema({ events }: Registry): JsonSchema {
-  const { call, event, nth } = keywordsSchema(TRIGGER_KEYWORDS);
+  const { call, event, path, nth } = keywordsSchema(TRIGGER_KEYWORDS);
   const names = [...events.values()].flatMap(({ definition }) => Object.keys(definition.fields));
   const fields = Object.fromEntries(
     names.map((name) => [name, { description: 'A field of the event.' }]),
@@ -180,6 +180,8 @@ function triggerSchema({ events }: Registry): JsonSchema {
   const properties = {
     ...fields,
     call,
+    // An event's field of this name takes any matcher.
+    path: { description: path!.description },
     event: { ...event, ...choiceSchema([...events.keys()]) },
     nth,
   };

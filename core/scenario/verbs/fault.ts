@@ -3,11 +3,13 @@
 import { createMessage, msg } from '../../base/errors/message.ts';
 import { faultLasts } from '../../plugin/declarations/define.ts';
 import { defaultedOptions, readOptions } from '../../plugin/values/options.ts';
-import type { MapNode, ScalarNode } from '../../plugin/values/source.ts';
+import type { MapEntry, MapNode, ScalarNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
 import { predictEffects } from '../fault-effects.ts';
 import { WRONG_FAULT_HINTS } from '../grammar/wrong-keys.ts';
 import { commandPrograms, RealMembers } from '../real-members.ts';
+import { findTriggerError, predictCallers, systemCallOf } from '../real-triggers.ts';
+import type { FaultTrigger } from '../step-parts.ts';
 import type { StepTitle } from '../step-title.ts';
 import type { Scope } from '../validate/scope.ts';
 import { entryOf } from '../validate/shape.ts';
@@ -81,6 +83,7 @@ export const fault = defineVerb({
     if (!options) return undefined;
 
     reportMissedEffect(name, options, scope);
+    if (trigger && armed) reportUnseenCall(trigger, armed, options, scope);
 
     const range = step.beside.for;
     return {
@@ -112,6 +115,20 @@ function faultTitle(
   const facts = { fault: name, ...Object.fromEntries(details) };
   const messages = { title: createMessage('step/fault', facts, titled.title) };
   return { ...titled, messages };
+}
+
+function reportUnseenCall(
+  { value }: MapEntry,
+  armed: FaultTrigger,
+  options: Parameters<typeof predictCallers>[0],
+  scope: Scope,
+): void {
+  const call = systemCallOf(armed);
+  if (call === undefined) return;
+
+  const callers = predictCallers(options, scope.cluster);
+  const code = findTriggerError(call, armed, callers, scope.cluster);
+  if (code) scope.report(code, { call }, value.at);
 }
 
 /** Rejects a fault that is known not to reach a real process. */

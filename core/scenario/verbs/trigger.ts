@@ -51,6 +51,12 @@ export const TRIGGER_KEYWORDS = {
     takes: event,
     example: 'event: zookeeper/proposed',
   },
+  path: {
+    about:
+      "With `call`, for a real process: the file's name, or the end of its path in the data directory. `*` matches any text",
+    takes: t.text(),
+    example: 'path: wal/*.log',
+  },
   nth: {
     about: 'Which occurrence, counted from 1',
     takes: t.int({ min: 1 }),
@@ -58,6 +64,9 @@ export const TRIGGER_KEYWORDS = {
     default: '1',
   },
 };
+
+/** With an event, `path` is one of its fields. */
+const { path: PATH_KEYWORD, ...COMMON_KEYWORDS } = TRIGGER_KEYWORDS;
 
 /** Parses `before: { call: fsync, nth: 2 }` or `after: { event: zookeeper/proposed }`. */
 export function readTrigger(
@@ -72,7 +81,8 @@ export function readTrigger(
   const [callEntry, eventEntry] = [entryOf(map, 'call'), entryOf(map, 'event')];
   const eventName = eventEntry?.value.kind === 'scalar' ? eventEntry.value.text : '';
   const declared = scope.registry.events.get(eventName)?.definition.fields ?? {};
-  checkKeys(map, Object.keys({ ...TRIGGER_KEYWORDS, ...declared }), where, scope);
+  const keywords = eventEntry ? COMMON_KEYWORDS : TRIGGER_KEYWORDS;
+  checkKeys(map, Object.keys({ ...keywords, ...declared }), where, scope);
 
   if (callEntry && eventEntry) {
     const keys = msg`[call-event] \`call\` and \`event\``;
@@ -82,21 +92,32 @@ export function readTrigger(
     return scope.report('language/missing-key', { where, key: 'call', example: 'fsync' }, keyAt);
   }
 
-  const { call, event: kind, nth = 1 } = readKeywords(TRIGGER_KEYWORDS, map, scope);
+  const { call, event: kind, nth = 1 } = readKeywords(COMMON_KEYWORDS, map, scope);
   const fields = readFields(map, declared, scope);
 
   const when = key as FaultTrigger['when'];
   const occurrence = { nth, ...(fields && { fields }) };
-  if (call !== undefined) return { when, subject: { call }, ...occurrence };
+  if (call !== undefined)
+    return { when, subject: { call }, ...occurrence, ...readPath(map, scope) };
   if (kind !== undefined) return { when, subject: { event: kind }, ...occurrence };
   return undefined;
+}
+
+function readPath(map: MapNode, scope: Scope): Pick<FaultTrigger, 'path'> {
+  const { path } = readKeywords({ path: PATH_KEYWORD }, map, scope);
+  if (path === undefined) return {};
+
+  const isOutside = path.startsWith('/') || path.split('/').includes('..');
+  if (isOutside)
+    scope.report('cluster/path-outside-disk', { path }, entryOf(map, 'path')!.value.at);
+  return { path };
 }
 
 function readFields(map: MapNode, declared: Options, scope: Scope): FaultTrigger['fields'] {
   const fields: Record<string, Matcher> = {};
   for (const entry of map.entries) {
     const field = declared[entry.key];
-    if (!field || entry.key in TRIGGER_KEYWORDS) continue;
+    if (!field || entry.key in COMMON_KEYWORDS) continue;
     const matcher = scope.withoutCaptures(() => t.matcher(field).read(entry.value, scope));
     if (!matcher) continue;
     checkFilter(entry, field, matcher, undefined, scope);

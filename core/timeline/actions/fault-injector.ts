@@ -21,6 +21,11 @@ import { StepView, type ViewSources } from '../view/step-view.ts';
 
 export type SendControl = (host: string, control: HostCommand) => void;
 
+/** Identifies a process in `FaultState.paused`. */
+export function pauseKey({ host, pid }: ProcessView): string {
+  return `${host} ${pid}`;
+}
+
 export class FaultInjector extends StepView implements FaultWorld {
   /** The affected hosts, in order. A trigger is installed on the first. */
   readonly touched = new Set<string>();
@@ -67,7 +72,7 @@ export class FaultInjector extends StepView implements FaultWorld {
 
   signal(process: ProcessView, signal: Signal): void {
     const { paused } = this.sources.faultState;
-    const target = `${process.host} ${process.pid}`;
+    const target = pauseKey(process);
     if (signal === 'STOP') {
       // A command may have resumed the process, and so have ended the earlier pauses.
       if (!process.stopped) paused.forget(target);

@@ -3,6 +3,7 @@
 import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
 import { describeMatcher } from '../../plugin/matchers/match.ts';
 import type { Sighting } from '../../result/result.ts';
+import { SEEN_CALLS } from '../../rules/real-processes/real-disk.ts';
 import { labelsOf } from '../../scenario/fails.ts';
 import type { Goal, Step } from '../../scenario/model.ts';
 import { GOALS_PATH } from '../../scenario/step-path.ts';
@@ -17,7 +18,7 @@ import type { StepHandle } from '../view/names.ts';
 
 /** Fails the run if a fault is still waiting for its trigger. `healed` limits this to the faults that a step ends. */
 export function failOnUntriggeredFault(context: StepContext, healed?: readonly StepHandle[]): void {
-  for (const { step, path, handle } of context.armed.values()) {
+  for (const { step, path, handle, isAtRealCall } of context.armed.values()) {
     if (healed && (step.orSkip || !healed.includes(handle))) continue;
     const place = describeTrigger(step);
     if (step.orSkip) {
@@ -26,7 +27,8 @@ export function failOnUntriggeredFault(context: StepContext, healed?: readonly S
       continue;
     }
     const message = msg`[fault-had-no-effect] the fault \`${step.fault}\` had no effect: its trigger (${place}) never occurred`;
-    context.failed(new StepFailure(message, { kind: 'fault' }), step.at, path);
+    const hint = isAtRealCall && { hint: SEEN_CALLS };
+    context.failed(new StepFailure(message, { kind: 'fault', ...hint }), step.at, path);
     return;
   }
 }
@@ -45,13 +47,14 @@ export function observeTriggerEnd(
 }
 
 function describeTrigger({ armed }: Step<'fault'>): Text {
-  const { when, subject, nth, fields = {}, isAtCall } = armed!;
+  const { when, subject, nth, fields = {}, path, isAtCall } = armed!;
   const what =
     'call' in subject ? msg`[call] the call \`${subject.call}\`` : `\`${subject.event}\``;
   const moment = isAtCall ? what : concat`${term(when)} ${what}`;
   const filters = Object.entries(fields).map(
     ([name, matcher]) => `, ${name}: ${describeMatcher(matcher)}`,
   );
+  if (path !== undefined) filters.push(`, path: ${path}`);
   return concat`${moment}${filters.join('')}${nth > 1 ? msg`[number] , number ${nth}` : ''}`;
 }
 

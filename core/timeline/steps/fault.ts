@@ -16,10 +16,12 @@ import { bindMatchers } from '../../plugin/matchers/verdict.ts';
 import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
 import { harmsOnlyWhileActive, type SentCommand } from '../../scenario/fault-effects.ts';
 import type { Step } from '../../scenario/model.ts';
+import { commandPrograms } from '../../scenario/real-members.ts';
 import type { HostCommand } from '../../simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { encodeEventFilter } from '../actions/event-filter.ts';
-import { FaultInjector } from '../actions/fault-injector.ts';
+import type { FaultInjector, SendControl } from '../actions/fault-injector.ts';
+import { FollowingInjector } from '../actions/following-injector.ts';
 import { REBOOT_US } from '../actions/shutdowns.ts';
 import { untilExited } from '../actions/stopping.ts';
 import type { HungStart } from '../actions/supervisor.ts';
@@ -33,7 +35,8 @@ import { HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { INSTANT_US } from '../watch/durations.ts';
 import { failOnHungStart } from './hanging.ts';
-import { checkMissedEffects, observeUnseenTrigger } from './missed-effects.ts';
+import { checkMissedEffects } from './missed-effects.ts';
+import { planRealCall } from './real-trigger.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 import { untilTearableWrite } from './tearable-write.ts';
 
@@ -58,7 +61,7 @@ export async function runFault(running: RunningStep<'fault'>): Promise<StepOutco
 /** Begins the fault, or arms it if it has a trigger. Returns the hosts that it targets. */
 async function inject(running: RunningStep<'fault'>, id: string): Promise<readonly string[]> {
   const { context, step, scope } = running;
-  const { definition, plugin } = context.registry.faults.get(step.fault)!;
+  const { definition } = context.registry.faults.get(step.fault)!;
   const { timeline } = context;
 
   const sent: SentCommand[] = [];
@@ -67,7 +70,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
     timeline.send(host, control);
   };
 
-  const injector = new FaultInjector(context.viewSources, scope.names, id, send).forPlugin(plugin);
+  const injector = createInjector(running, id, send);
   const options = boundOptions(step, definition, injector);
   const tornHosts = step.armed ? [] : (definition.tornHosts?.(injector, options) ?? []);
   if (tornHosts.length > 0) await untilTearableWrite(context, tornHosts);
@@ -82,7 +85,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   const isLasting = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
-  const fault: FaultInstance = { id, handle, end, sent };
+  const fault: FaultInstance = { id, handle, injector, end, sent };
   if (isLasting) handle.heal = () => healFault(running, fault);
 
   if (step.armed) {
@@ -109,6 +112,19 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   if (injector.stopping.length > 0)
     await failOnHungStart(context, await finishStops(context, injector, handle));
   return injector.targetHosts();
+}
+
+/** A fault at a remote call waits by itself, with the pids that its targets have now. */
+function createInjector(
+  { context, step, scope }: RunningStep<'fault'>,
+  id: string,
+  send: SendControl,
+): FollowingInjector {
+  const { plugin } = context.registry.faults.get(step.fault)!;
+  const followed =
+    step.armed && !step.armed.isAtCall ? commandPrograms(context.scenario.cluster) : [];
+  const roles = followed.map(({ name }) => name);
+  return new FollowingInjector(roles, context.viewSources, scope.names, id, send).forPlugin(plugin);
 }
 
 function healFault(
@@ -248,6 +264,8 @@ function faultTitle({ title, subject = title, messages }: Step<'fault'>): Text {
 interface FaultInstance {
   readonly id: string;
   readonly handle: StepHandle;
+  /** The one that `end` uses. */
+  readonly injector: FollowingInjector;
   /** The messages that the fault has sent itself, so none if a trigger has fired it. */
   readonly sent: readonly SentCommand[];
   /** Calls the plugin's `end`, without the bookkeeping of `handle.heal`. */
@@ -257,7 +275,7 @@ interface FaultInstance {
 /** A fault whose targets and control messages are chosen, but that has not taken effect. */
 interface PlannedFault extends FaultInstance {
   readonly definition: FaultDefinition;
-  readonly planner: FaultInjector;
+  readonly planner: FollowingInjector;
   readonly options: ReturnType<typeof boundOptions>;
   /** The messages for the hosts that do not have the trigger. */
   readonly deferredCommands: readonly SentCommand[];
@@ -281,12 +299,9 @@ function arm(
   const { id, handle } = fault;
   const { timeline } = context;
   const { when, subject, nth, fields, isAtCall } = step.armed!;
-  const { plugin } = context.registry.faults.get(step.fault)!;
 
   const planned: SentCommand[] = [];
-  const planner = new FaultInjector(context.viewSources, scope.names, id, (host, control) =>
-    planned.push({ host, control }),
-  ).forPlugin(plugin);
+  const planner = createInjector(running, id, (host, control) => planned.push({ host, control }));
   const options = boundOptions(step, definition, planner);
   const matchers = fields && mapValues(fields, (matcher) => withHostsResolved(matcher, planner));
   definition.begin(planner, options);
@@ -300,8 +315,10 @@ function arm(
 
   const actions = planned.filter(({ host }) => host === triggerHost).map(({ control }) => control);
   const target = targetProcess(actions);
-  observeUnseenTrigger(running, triggerHost, target.pid);
-  registerAsArmed(running, fault, triggerHost);
+  const members = planner.membersOn(triggerHost);
+  const program = target.pid === undefined ? undefined : planner.programOf(triggerHost, target.pid);
+  const realCall = planRealCall(running, { faultId: id, host: triggerHost, program });
+  registerAsArmed(running, fault, triggerHost, realCall !== undefined);
   recordFault(running, planner, handle);
 
   const trigger = { when, subject: 'call' in subject ? subject.call : subject.event, nth };
@@ -309,14 +326,18 @@ function arm(
   if (isAtCall) {
     for (const control of actions) timeline.send(triggerHost, control);
   } else {
-    const trap = { id, ...target, ...trigger, ...filter, actions };
+    const real = { ...(realCall && { realCall }), ...(members.length > 0 && { members }) };
+    const trap = { id, ...target, ...trigger, ...filter, actions, ...real };
     timeline.send(triggerHost, { verb: 'arm', trap });
   }
 
   const deferredCommands = planned.filter(({ host }) => host !== triggerHost);
   const plan = { ...fault, definition, planner, options, deferredCommands, restoreChanges };
-  timeline.on(EVENT_KIND.fired, ({ data }) => {
-    if (data.id === id) onTriggerFired(running, plan);
+  timeline.on(EVENT_KIND.fired, ({ data, pid }) => {
+    if (data.id !== id) return;
+    for (const injector of [fault.injector, planner])
+      injector.followMembers({ host: triggerHost, pid });
+    onTriggerFired(running, plan);
   });
   return planner.targetHosts();
 }
@@ -334,11 +355,12 @@ function registerAsArmed(
   { context, step, scope }: RunningStep<'fault'>,
   { id, handle }: FaultInstance,
   triggerHost: string,
+  isAtRealCall: boolean,
 ): void {
   const disarm = () => {
     if (context.armed.delete(id)) context.timeline.send(triggerHost, { verb: 'disarm', id });
   };
-  context.armed.set(id, { step, path: scope.path, handle, disarm });
+  context.armed.set(id, { step, path: scope.path, handle, isAtRealCall, disarm });
   context.missedFaults.add(step);
 
   const { heal } = handle;
@@ -366,7 +388,8 @@ function onTriggerFired(running: RunningStep<'fault'>, fault: PlannedFault): voi
   context.armed.delete(id);
   handle.beganAt = timeline.now;
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
-  for (const { host, control } of fault.deferredCommands) timeline.send(host, control);
+  for (const command of fault.deferredCommands)
+    timeline.send(command.host, planner.readdress(command));
   trackFault(running, planner, handle, () => definition.describe?.(planner, options));
   fault.restoreChanges();
 

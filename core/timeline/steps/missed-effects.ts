@@ -30,7 +30,11 @@ export function checkMissedEffects(
   const isBuiltIn = registry.faults.get(running.step.fault)!.plugin === BASE_PLUGIN;
   if (isBuiltIn || scenario.cluster.network.isolated) {
     for (const missed of findMissed().filter(({ kind }) => kind !== 'names')) {
-      if (missed.error) reject(running, missed.error, missed.host);
+      if (missed.error)
+        rejectStep(
+          running,
+          new QuorateError(missed.error, { fault: running.step.fault, host: missed.host }),
+        );
       observeMissed(running, missed);
     }
   }
@@ -47,39 +51,13 @@ export function checkMissedEffects(
   });
 }
 
-/** The calls that a stand-in repeats for its real process, but only when that talks to a simulated host. */
-const NETWORK_CALLS = ['connect', 'listen', 'send', 'close'];
-
-/**
- * Observes a trigger at a call of a real process that may go unseen. Such a trigger never fires, or fires at the stand-in's
- * own call, as when it copies a line to the log. `pid` is undefined if any process of the host can fire it.
- *
- * An exit is always seen. A trigger at a network call must fire for the run to pass, unless it has `if possible`. Then a
- * `connect` to another real process, which is not seen, would look like one that was never made.
- */
-export function observeUnseenTrigger(
-  { context: { observe, scenario, view }, step }: RunningStep<'fault'>,
-  host: string,
-  pid: number | undefined,
-): void {
-  const { subject } = step.armed!;
-  if (!('call' in subject) || subject.call === 'exit') return;
-  if (NETWORK_CALLS.includes(subject.call) && !step.orSkip) return;
-
-  const isReal = commandPrograms(scenario.cluster)
-    .flatMap(({ name }) => view.running(name))
-    .some((process) => process.host === host && (pid ?? process.pid) === process.pid);
-  if (isReal) observe({ kind: 'trigger-at-real-call', host, call: subject.call }, step);
-}
-
-function reject(
+/** Ends the run as if `validate` had found the error. */
+export function rejectStep(
   { context, step, scope }: RunningStep<'fault'>,
-  code: NonNullable<MissedEffect['error']>,
-  host: string,
+  error: QuorateError,
 ): never {
-  const error = new QuorateError(code, { fault: step.fault, host });
   const [message, hint] = [messageAt(error, 'message'), messageAt(error, 'hint')];
-  context.fail({ kind: code, message, hint, at: step.at, step: scope.path, exit: 2 });
+  context.fail({ kind: error.code, message, hint, at: step.at, step: scope.path, exit: 2 });
   throw error;
 }
 

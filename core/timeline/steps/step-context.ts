@@ -31,6 +31,8 @@ export interface ArmedStep {
   readonly step: Step<'fault'>;
   readonly path: string;
   readonly handle: StepHandle;
+  /** Whether it waits for a call on the disk of a real process. */
+  readonly isAtRealCall: boolean;
   disarm(): void;
 }
 

@@ -18,7 +18,7 @@ import type { RoleServing } from '../../../core/plugin/declarations/role.ts';
 import type { WebPort } from '../../../core/runner/modes/served-controller.ts';
 import type { ConnectionInput } from '../../../core/simulator/host/outside/external-connections.ts';
 import type { OutsideGateway } from '../../../core/simulator/host/outside/outside.ts';
-import type { DiskCommand } from '../../../core/simulator/host/outside/real-disk.ts';
+import type { CallCommand, DiskCommand } from '../../../core/simulator/host/outside/real-disk.ts';
 import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
 import type {
   ProcessRequest,
@@ -45,7 +45,7 @@ interface GatewayEvents {
   processRequest: Parameters<OutsideGateway['request']>;
   /** The links, power or addresses of a host with a real network have changed. */
   networkCommand: Parameters<OutsideGateway['changeNetwork']>;
-  /** A fault has affected a host with a real disk. */
+  /** A fault has affected a host with a real disk, or waits for its calls. */
   diskCommand: Parameters<OutsideGateway['changeDisk']>;
 }
 
@@ -184,7 +184,7 @@ class LaneGateway implements OutsideGateway {
     this.gateway.emit('networkCommand', host, command);
   }
 
-  changeDisk(host: string, command: DiskCommand, atUs: number): void {
+  changeDisk(host: string, command: DiskCommand | CallCommand, atUs: number): void {
     this.gateway.emit('diskCommand', host, command, atUs);
   }
 

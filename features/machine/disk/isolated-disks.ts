@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Note } from '../../../core/result/note.ts';
 import { type JudgeSettings, notesOn, type Subject } from '../../../core/rules/judge.ts';
+import type { HeldCall } from '../../../core/simulator/host/outside/real-calls.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 import { createTempDirectory } from '../../../core/workers/temp-directory.ts';
 import { MACHINE_RULES } from '../rules/index.ts';
@@ -51,6 +52,8 @@ export class IsolatedDisks {
   lossError: QuorateError | undefined;
   /** The server's pid. Set by `open`. */
   pid!: number;
+  /** The caller, a thread of this machine, waits until `release`. */
+  onHeldCall: ((host: string, call: HeldCall, threadId: number) => void) | undefined;
   private readonly hosts: readonly string[];
   private readonly server: ChildProcess;
   /** Resolves with the server's error output when it has ended, and its directory is gone. */
@@ -139,6 +142,11 @@ export class IsolatedDisks {
     return outcome;
   }
 
+  /** Lets a held call go on. A lost server is reported through `lost`. */
+  release(host: string, number: number): void {
+    this.perform(host, { verb: 'release', number }).catch(() => {});
+  }
+
   /** Writes back what all hosts have written so far. @throws QuorateError real/disk-lost */
   async settleAll(): Promise<void> {
     await Promise.all(this.hosts.map((host) => this.perform(host, { verb: 'settle' })));
@@ -183,6 +191,8 @@ export class IsolatedDisks {
         return void this.writtenHosts.add(message.host);
       case 'settled':
         return void this.writtenHosts.delete(message.host);
+      case 'held':
+        return this.onHeldCall?.(message.host, message.call, message.threadId);
       case 'unsupported':
         if (!this.hostByUnsupportedCall.has(message.call))
           this.hostByUnsupportedCall.set(message.call, message.host);

@@ -3,6 +3,8 @@
 import type { FileSystemRules, PowerCut } from '../../../core/result/result.ts';
 import type { DiskFault } from '../../../core/simulator/host/disk/faults.ts';
 import type { WriteBack } from '../../../core/simulator/host/disk/write-back.ts';
+import type { HeldCall } from '../../../core/simulator/host/outside/real-calls.ts';
+import type { CallCommand } from '../../../core/simulator/host/outside/real-disk.ts';
 import type { FileTear } from '../../../core/simulator/host/records/torn-writes.ts';
 
 export const FUSE_DEVICE = '/dev/fuse';
@@ -33,6 +35,7 @@ export type DiskAction =
   /** Sets or ends the fault with this id. Without an id, it replaces all others. */
   | { readonly verb: 'disk'; readonly fault: DiskFault | null; readonly id?: string }
   | { readonly verb: 'write-back' }
+  | CallCommand
   /** Writes everything back, and asks for a `written` message at the next write. */
   | { readonly verb: 'settle' }
   /** Begins a power failure: from now on, no fsync completes. */
@@ -55,4 +58,10 @@ export type ServerMessage =
   | { readonly kind: 'ready'; readonly pid: number }
   | { readonly kind: 'done'; readonly number: number; readonly outcome?: CutOutcome | undefined }
   | { readonly kind: 'settled' | 'written'; readonly host: string }
+  | {
+      readonly kind: 'held';
+      readonly host: string;
+      readonly call: HeldCall;
+      readonly threadId: number;
+    }
   | { readonly kind: 'unsupported'; readonly host: string; readonly call: string };

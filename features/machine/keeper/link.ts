@@ -10,8 +10,9 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 import { waitForExitError } from '../tools/exit-error.ts';
 import { loaderVariables } from '../tools/programs.ts';
+import { markedProcessId } from './marker.ts';
 import type { NetworkAnswer, NetworkCall, NetworkRequest } from './network-protocol.ts';
-import { ProcessTree } from './process-tree.ts';
+import { ProcessTree, readProc } from './process-tree.ts';
 import type {
   CloseRequest,
   InspectRequest,
@@ -73,6 +74,11 @@ export class KeeperLink {
 
   get pid(): number {
     return this.keeper.pid!;
+  }
+
+  /** The id of the started process to which a thread of this machine belongs, or from which it descends. */
+  processIdOf(threadId: number): number | undefined {
+    return markedProcessId(this.runId, (file) => readProc(threadId, file));
   }
 
   /** Explains an end that the run did not ask for. */

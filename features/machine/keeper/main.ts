@@ -31,6 +31,7 @@ import { Executions } from './executions.ts';
 import { isExiting } from './exiting.ts';
 import { HealthMonitor } from './health-monitor.ts';
 import { InputPipe } from './input-pipe.ts';
+import { markerOfHelper, markerOfProcess } from './marker.ts';
 import { answerNetworkCall } from './network-calls.ts';
 import type { Execution, NetworkCall } from './network-protocol.ts';
 import { OutputForwarder } from './output-forwarder.ts';
@@ -81,10 +82,10 @@ let kills: Promise<unknown> = Promise.resolve();
 /** By id: the reports that are under way, of processes that have exited by themselves. */
 const exitReports = new Map<number, Promise<void>>();
 let isClosing = false;
-let markerCount = 0;
+let helperCount = 0;
 
 function nextMarker(): string {
-  return `${runId}/${markerCount++}/`;
+  return markerOfHelper(runId, helperCount++);
 }
 
 function tell(message: KeeperMessage): void {
@@ -132,7 +133,7 @@ function signal(target: KeptProcess | undefined, name: NodeJS.Signals): void {
 }
 
 async function start(id: number, launch: Launch): Promise<void> {
-  const marker = nextMarker();
+  const marker = markerOfProcess(runId, id);
   try {
     mkdirSync(launch.dataDirectory, { recursive: true, mode: 0o700 });
     writeFiles(launch);

@@ -12,6 +12,35 @@ const NUMBERS_PER_RUN = 2 ** 20;
 /** Far more than any machine has, in case a program reads the limit. */
 const LOWEST_LIMIT_KIB = 2 ** 52;
 
+/** The processes that the run starts have the even numbers, so that it can tell them from a marker alone. */
+export function markerOfProcess(runId: string, id: number): string {
+  return `${runId}/${2 * id}/`;
+}
+
+/** For the keeper's own commands, such as polls. */
+export function markerOfHelper(runId: string, count: number): string {
+  return `${runId}/${2 * count + 1}/`;
+}
+
+/** The id of the run's process that has passed on its marker to this one, if there is one. */
+export function markedProcessId(
+  runId: string,
+  readProc: (file: string) => string,
+): number | undefined {
+  const number = markedNumber(runId, readProc);
+  return number !== undefined && number % 2 === 0 ? number / 2 : undefined;
+}
+
+function markedNumber(runId: string, readProc: (file: string) => string): number | undefined {
+  const { minKib, maxKib } = limitsOf(`${runId}/`);
+  const limitKib = readLimitKib(readProc);
+  if (limitKib >= minKib && limitKib <= maxKib) return limitKib - minKib;
+
+  const [, digits] =
+    new RegExp(`(?:^|\0)${MARKER}=${runId}/(\\d+)/`).exec(readProc('environ')) ?? [];
+  return digits === undefined ? undefined : Number(digits);
+}
+
 /** Returns the start of a shell script that sets the limit. It has no effect under a hard limit. */
 export function limitCommand(marker: string): string {
   if (process.platform !== 'linux') return '';
@@ -24,11 +53,15 @@ export function limitCommand(marker: string): string {
  */
 export function hasMarker(marker: string, readProc: (file: string) => string): boolean {
   if (`\0${readProc('environ')}`.includes(`\0${MARKER}=${marker}`)) return true;
-  const [, bytes] = /^Max resident set +(\d+)/m.exec(readProc('limits')) ?? [];
-  if (bytes === undefined) return false;
-  const limitKib = Number(bytes) / 1_024;
+  const limitKib = readLimitKib(readProc);
   const { minKib, maxKib } = limitsOf(marker);
   return limitKib >= minKib && limitKib <= maxKib;
+}
+
+/** 0 if there is no limit. */
+function readLimitKib(readProc: (file: string) => string): number {
+  const [, bytes = 0] = /^Max resident set +(\d+)/m.exec(readProc('limits')) ?? [];
+  return Number(bytes) / 1_024;
 }
 
 /**

@@ -9,6 +9,8 @@ import {
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { predictCallers, systemCallOf } from '../../../core/scenario/real-triggers.ts';
+import { REAL_CALLS } from '../../../core/simulator/host/outside/real-calls.ts';
 
 const DISK_FAULTS = [...POWER_FAULTS, 'disk'];
 
@@ -26,6 +28,9 @@ export function findStepThatNeedsDisks(scenario: ScenarioModel): Step | undefine
 }
 
 export function needsDisks(step: Step<'fault'>, cluster: ClusterModel): boolean {
+  const isAtDiskCall = REAL_CALLS.includes(systemCallOf(step.armed) ?? '');
+  if (isAtDiskCall && predictCallers(step.options, cluster) !== 'simulated') return true;
+
   const hitsDisk = step.fault === 'disk' || losesUnsyncedData(step);
   return hitsDisk && mayHitRealProcess(step.options.host as Selector, cluster);
 }

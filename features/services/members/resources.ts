@@ -17,6 +17,7 @@ import { IsolatedHosts, openIsolation } from './connections/isolated-hosts.ts';
 import type { ProcessNetwork } from './connections/process-network.ts';
 import { openSharedNetwork } from './connections/shared-network.ts';
 import { Keepers } from './keepers.ts';
+import { MemberCalls } from './member-calls.ts';
 import { MemberDisks, mountDisks } from './member-disks.ts';
 import { ProcessPacer } from './pace.ts';
 import { ProcessTable } from './process-table.ts';
@@ -81,7 +82,11 @@ export async function openResources(
 
   const usedPaths = new UsedPathLog(table, network);
   const disks = mounts && new MemberDisks(mounts, { cluster, pace, usedPaths });
-  gateway.on('diskCommand', (...command) => disks?.onCommand(...command));
+  const calls = mounts && new MemberCalls(mounts, { cluster, clock, pace, table, network });
+  gateway.on('diskCommand', (host, command, atUs) => {
+    if (command.verb === 'watch' || command.verb === 'release') calls?.onCommand(host, command);
+    else disks?.onCommand(host, command, atUs);
+  });
 
   const opened = stack.move();
   return {

@@ -7,6 +7,7 @@ import type { PlainValue } from '../../kernel/codec.ts';
 import type { DiskFault } from '../disk/faults.ts';
 import type { AddressChange } from '../network/address-change.ts';
 import type { LinkRule } from '../network/links.ts';
+import type { WatchedCall } from '../outside/real-calls.ts';
 import type { StartChange } from '../process/start-changes.ts';
 import type { Signal, TypedLine } from '../system.ts';
 import type { CallFault } from './call-faults.ts';
@@ -152,8 +153,17 @@ export interface ArmedFault {
   readonly subject: string;
   /** A condition on the event's fields, for `MachineOptions.passesEventFilter`. */
   readonly filter?: string;
+  /** Set if the calls of real processes count. */
+  readonly realCall?: WatchedCall;
   readonly nth: number;
   readonly actions: readonly HostCommand[];
+  readonly members?: readonly ArmedMember[];
+}
+
+/** In an armed fault, this pid stands for whichever real process has the role when the trigger occurs. */
+export interface ArmedMember {
+  readonly pid: number;
+  readonly role: string;
 }
 
 export function encodeHostCommand(control: HostCommand): PlainValue {

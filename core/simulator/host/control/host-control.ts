@@ -8,7 +8,7 @@ import type { File } from '../disk/file.ts';
 import type { Host } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import { type AddressChange, HOSTS_FILE, updateHostsFile } from '../network/address-change.ts';
-import { mirrorDiskCommand } from '../outside/real-disk.ts';
+import { mirrorDiskCommand, sendToRealDisk } from '../outside/real-disk.ts';
 import { mirrorNetworkCommand } from '../outside/real-network.ts';
 import { findInstalled } from '../process/executables.ts';
 import type { Process } from '../process/process.ts';
@@ -34,10 +34,12 @@ type ProbeNeedingPower = Extract<
 >;
 
 export class HostControl {
-  readonly armed = new ArmedFaults(
-    (trap, process, place) => this.fireTrap(trap, process, place),
-    (filter, data) => this.machine.options.passesEventFilter?.(filter, data) ?? false,
-  );
+  readonly armed = new ArmedFaults({
+    fire: (trap, process, call) => this.fireTrap(trap, process, call),
+    passes: (filter, data) => this.machine.options.passesEventFilter?.(filter, data) ?? false,
+    watch: (calls) => sendToRealDisk(this.machine, { verb: 'watch', calls }),
+    livingProcesses: () => this.machine.table.living.values(),
+  });
   readonly calls = new CallFaults(
     (id, process, call) => this.reportFired(id, process, call),
     (method) => this.machine.options.methodAliases?.[method],
@@ -261,8 +263,7 @@ export class HostControl {
     lane.emit(EVENT_KIND.fired, { id }, pid);
   }
 
-  private fireTrap(trap: ArmedFault, process: Process, place: string | undefined): void {
-    const call = place ? { name: trap.subject, paths: [], place } : undefined;
+  private fireTrap(trap: ArmedFault, process: Process, call: HitCall | undefined): void {
     this.reportFired(trap.id, process, call);
     for (const action of trap.actions) this.execute(action);
   }

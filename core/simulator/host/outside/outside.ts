@@ -18,7 +18,7 @@ import {
   ExternalConnections,
   OUTSIDE_EVENT_KIND,
 } from './external-connections.ts';
-import type { DiskCommand } from './real-disk.ts';
+import type { CallCommand, DiskCommand } from './real-disk.ts';
 import type { NetworkCommand } from './real-network.ts';
 import type { ProcessRequest, StandInGateway, StandInOutput } from './stand-ins.ts';
 
@@ -33,7 +33,7 @@ export interface OutsideGateway extends ConnectionGateway {
   request(request: ProcessRequest, nowUs: number): void;
   changeNetwork(host: string, command: NetworkCommand): void;
   /** @param atUs when the host has executed the command */
-  changeDisk(host: string, command: DiskCommand, atUs: number): void;
+  changeDisk(host: string, command: DiskCommand | CallCommand, atUs: number): void;
 }
 
 const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
@@ -97,7 +97,7 @@ export class OutsideHost {
     else if (tag === 'network')
       this.gate?.changeNetwork(...(body as unknown as [string, NetworkCommand]));
     else if (tag === 'disk')
-      this.gate?.changeDisk(...(body as unknown as [string, DiskCommand, number]));
+      this.gate?.changeDisk(...(body as unknown as [string, DiskCommand | CallCommand, number]));
     else if (tag === 'stand-in') this.forward(body as unknown as StandInOutput);
     else this.handleInput(body as OutsideInput);
   }

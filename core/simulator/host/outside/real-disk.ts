@@ -3,19 +3,30 @@
 import type { PlainValue } from '../../kernel/codec.ts';
 import type { HostCommand } from '../control/control.ts';
 import type { Host } from '../host.ts';
-import { sendOutside } from './stand-ins.ts';
+import type { WatchedCall } from './real-calls.ts';
+import { sendOutside } from './send-outside.ts';
 
 export type DiskCommand =
   | Extract<HostCommand, { verb: 'disk' | 'write-back' }>
   | { readonly verb: 'power-failure'; readonly tearingFault?: string };
+
+export type CallCommand =
+  /** From now on, the disk holds these calls and no others. */
+  | { readonly verb: 'watch'; readonly calls: readonly WatchedCall[] }
+  | { readonly verb: 'release'; readonly number: number };
 
 /** Call before executing the command, so that a power failure stops the disk before it kills the processes. */
 export function mirrorDiskCommand(machine: Host, control: HostCommand): void {
   if (!machine.options.standIns?.hasRealDisk) return;
 
   const command = diskCommandOf(control, machine);
-  if (command)
-    sendOutside(machine, ['disk', [machine.net.hostName, command as PlainValue, machine.lane.now]]);
+  if (command) sendToRealDisk(machine, command);
+}
+
+export function sendToRealDisk(machine: Host, command: DiskCommand | CallCommand): void {
+  const { net, lane, options } = machine;
+  if (options.standIns?.hasRealDisk)
+    sendOutside(machine, ['disk', [net.hostName, command as PlainValue, lane.now]]);
 }
 
 function diskCommandOf(control: HostCommand, { powered, net }: Host): DiskCommand | undefined {

@@ -3,7 +3,7 @@
 import type { PlainValue } from '../../kernel/codec.ts';
 import type { HostCommand } from '../control/control.ts';
 import type { Host } from '../host.ts';
-import { sendOutside } from './stand-ins.ts';
+import { sendOutside } from './send-outside.ts';
 
 const NETWORK_VERBS = ['link', 'unlink', 'power', 'address'] as const;
 

@@ -20,6 +20,9 @@ import {
   OUTSIDE_EVENT_KIND,
 } from './external-connections.ts';
 import { type InputChunk, InputRelay } from './input-relay.ts';
+import type { HeldCall } from './real-calls.ts';
+import { sendToRealDisk } from './real-disk.ts';
+import { sendOutside } from './send-outside.ts';
 
 /** What a stand-in tells the real side. */
 export type StandInGateway = ConnectionGateway;
@@ -67,6 +70,7 @@ export type RealProcessReport =
     }
   | { readonly kind: 'polled'; readonly answer: PollAnswer }
   | { readonly kind: 'health'; readonly report: HealthReport }
+  | { readonly kind: 'called'; readonly call: HeldCall }
   | {
       readonly kind: 'exited';
       readonly code: number;
@@ -99,6 +103,9 @@ export type StartRequest = Extract<ProcessRequest, { kind: 'start' }>;
 export const RECHECK_COMMAND = 'recheck';
 
 const FATAL_SIGNALS: readonly Signal[] = ['TERM', 'KILL', 'INT', 'HUP'];
+
+/** The timeline sees a fault fire, tells the other hosts, and they tell the outside. The fourth hop follows all that. */
+const HOPS_UNTIL_IN_FORCE = 4;
 
 /** A call of a {@link StandInGateway}, as it travels to the outside lane. */
 export type StandInOutput = readonly [
@@ -148,10 +155,6 @@ function findStandIn({ table }: Host, name: string): Process | undefined {
   return [...table.living.values()].find(({ commands }) => commands.has(name));
 }
 
-export function sendOutside({ lane, options }: Host, body: PlainValue): void {
-  lane.send(options.standIns!.outsideLane, lane.now + lane.lookahead, body);
-}
-
 function gatewayOf(machine: Host, name: string): StandInGateway {
   const method =
     (called: keyof StandInGateway) =>
@@ -173,6 +176,8 @@ class StandIn {
   private listener: RealProcessListener | undefined;
   private dialled = 0;
   private isStopped = false;
+  /** These take effect when the process is resumed. */
+  private readonly pausedCalls: HeldCall[] = [];
   private readonly forwardedSignals = new Set<string | undefined>();
   private hasExited = false;
 
@@ -215,6 +220,7 @@ class StandIn {
     if (hasDirectory)
       machine.control.recordGap(process, { kind: 'directory', program: process.program.name });
     machine.table.hasHadRealDaemon ||= isDaemon;
+    process.isRealDaemon = isDaemon;
     process.forwardSignal = (signal) => this.forward(signal);
     process.onExit.push(() => {
       if (!this.hasExited) this.forward('KILL');
@@ -250,6 +256,7 @@ class StandIn {
       case 'printed':
       case 'polled':
       case 'health':
+      case 'called':
       case 'exited':
         return this.onProcessEvent(input);
       default:
@@ -277,6 +284,7 @@ class StandIn {
     if (event.pid !== sys.pid) return;
     if (event.kind === 'polled') return this.listener?.onAnswer(event.answer);
     if (event.kind === 'health') return this.listener?.onHealth(event.report);
+    if (event.kind === 'called') return this.onCall(event.call);
     if (event.kind === 'exited') {
       this.hasExited = true;
       this.input.giveBack(event.readBytes ?? 0);
@@ -303,6 +311,24 @@ class StandIn {
     if (pageStore) sys.process.log?.file.evict(pageStore);
   }
 
+  private onCall(call: HeldCall): void {
+    const { machine, process } = this.sys;
+    const { lane, control } = machine;
+    const hasFired = control.armed.onRealCall(process, call);
+    if (hasFired)
+      lane.at(lane.now + HOPS_UNTIL_IN_FORCE * lane.lookahead, () => this.release(call));
+    else this.release(call);
+  }
+
+  /** The disk itself ends the calls of a killed process. */
+  private release(call: HeldCall): void {
+    const { machine, process } = this.sys;
+    if (!process.alive) return;
+
+    if (this.isStopped && call.when === 'before') this.pausedCalls.push(call);
+    else sendToRealDisk(machine, { verb: 'release', number: call.number });
+  }
+
   /** A role's program can also run as a client, as in `run: Server --status`. */
   private isDaemon(): boolean {
     const { program, argv, logFile } = this.sys.process;
@@ -325,6 +351,7 @@ class StandIn {
       this.emit(kind, { program: process.program.name });
     }
     this.request({ kind: 'signal', name: this.name, pid, signal });
+    if (!this.isStopped) for (const call of this.pausedCalls.splice(0)) this.release(call);
   }
 
   private request(request: ProcessRequest): void {

@@ -123,6 +123,8 @@ export class Process {
   startEvent: EventRef | undefined;
   published: Published = {};
   fileInspector: FileInspector | undefined;
+  /** Whether it stands in for a real process that runs as a role of its host. */
+  isRealDaemon = false;
   /** Writes an uncaught failure to the standard error of the process. */
   writeStderr: (text: string) => void = () => {};
 

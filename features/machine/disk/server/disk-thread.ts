@@ -16,6 +16,7 @@ import { BlobStore } from './blob-store.ts';
 import { FileSystem } from './file-system.ts';
 import { FuseChannel, type RequestHandler } from './fuse-channel.ts';
 import type { FuseRequest } from './fuse-format.ts';
+import { HeldCalls } from './held-calls.ts';
 import { HostDisk } from './host-disk.ts';
 
 const WRITE_BACK_INTERVAL_MS = 1_000;
@@ -36,6 +37,7 @@ export async function serveDisk(settings: ThreadSettings, port: MessagePort): Pr
 class ServedDisk implements RequestHandler {
   private readonly channel = new FuseChannel();
   private readonly disk: HostDisk;
+  private readonly heldCalls: HeldCalls;
   private readonly fileSystem: FileSystem;
   private unfinishedActions = 0;
   private writtenBackAtMs = 0;
@@ -51,13 +53,16 @@ class ServedDisk implements RequestHandler {
 
     this.disk = new HostDisk(host, settings, store);
     this.disk.isQuick = settings.hasQuickSetup;
-    this.fileSystem = new FileSystem(this.disk, this.channel, (call) =>
+    this.heldCalls = new HeldCalls(this.disk.names, this.channel, (call, threadId) =>
+      this.tell({ kind: 'held', host, call, threadId }),
+    );
+    this.fileSystem = new FileSystem(this.disk, this.channel, this.heldCalls, (call) =>
       this.tell({ kind: 'unsupported', host, call }),
     );
   }
 
   get needsEventLoop(): boolean {
-    return this.unfinishedActions > 0 || !this.disk.queue.isIdle;
+    return this.unfinishedActions > 0 || !this.disk.queue.isIdle || !this.heldCalls.isIdle;
   }
 
   mount(): Promise<void> {
@@ -78,7 +83,7 @@ class ServedDisk implements RequestHandler {
     for (let next = receiveMessageOnPort(this.port); next; next = receiveMessageOnPort(this.port))
       void this.answer(next.message);
 
-    this.fileSystem.handle(request);
+    this.heldCalls.admit(request, this.fileSystem);
   }
 
   private async answer({ number, action }: DiskRequest): Promise<void> {
@@ -96,6 +101,10 @@ class ServedDisk implements RequestHandler {
         return void disk.setFault(action.fault ?? undefined, action.id);
       case 'write-back':
         return void disk.writeBackNow();
+      case 'watch':
+        return void this.heldCalls.watch(action.calls);
+      case 'release':
+        return void this.heldCalls.release(action.number);
       case 'settle':
         return this.settle();
       case 'halt':

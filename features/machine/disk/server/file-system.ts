@@ -9,7 +9,7 @@
 import { constants } from 'node:fs';
 import type { CutOutcome } from '../protocol.ts';
 import { CallError } from './call-error.ts';
-import type { FuseChannel } from './fuse-channel.ts';
+import type { FuseChannel, Replies } from './fuse-channel.ts';
 import {
   attributesReply,
   directoryReply,
@@ -17,6 +17,7 @@ import {
   entryReply,
   type FuseRequest,
   initReply,
+  isMappedWrite,
   OPCODE,
   openReply,
   staleAttributesNotice,
@@ -34,7 +35,6 @@ const SET_GROUP_ID = 0o2000;
 const SETS = { mode: 1, uid: 2, gid: 4, size: 8, accessed: 16, modified: 32 };
 const RENAME = { noReplace: 1, exchange: 2 };
 const FALLOCATE = { keepSize: 1, punchHole: 2, zeroRange: 16 };
-const FROM_PAGE_CACHE = 1;
 const DATA_ONLY = 1;
 /** Half the limit of ext4, on which the blobs may be. */
 const MAX_FILE_BYTES = 2 ** 43;
@@ -53,6 +53,7 @@ export class FileSystem {
   constructor(
     private readonly disk: HostDisk,
     private readonly channel: FuseChannel,
+    private readonly replies: Replies,
     private readonly onUnsupported: (call: string) => void,
   ) {}
 
@@ -87,10 +88,10 @@ export class FileSystem {
   private answer(unique: bigint, work: () => Reply): void {
     try {
       const body = work();
-      if (body) this.channel.reply(unique, body);
+      if (body) this.replies.reply(unique, body);
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
-      this.channel.refuse(unique, error.code);
+      this.replies.refuse(unique, error.code);
     }
   }
 
@@ -261,7 +262,7 @@ export class FileSystem {
     }
 
     // The kernel would take a short write of mapped pages for a whole one. It keeps the pages after an error too.
-    const isMapped = (request.u32(20) & FROM_PAGE_CACHE) !== 0;
+    const isMapped = isMappedWrite(request);
     if (isMapped) this.mappedWriteCount++;
     if (isMapped && !this.disk.hasRoomFor(inode, { start: offset, end: offset + length })) {
       inode.isCacheStale = true;
@@ -316,7 +317,7 @@ export class FileSystem {
         work(hasFailed);
         return EMPTY;
       });
-    const abandon = () => this.channel.refuse(unique, 'EIO');
+    const abandon = () => this.replies.refuse(unique, 'EIO');
 
     this.disk.queue.add({ unique, threadId, complete, abandon });
     return undefined;

@@ -21,6 +21,8 @@ export interface RequestHandler {
   readonly needsEventLoop: boolean;
 }
 
+export type Replies = Pick<FuseChannel, 'reply' | 'refuse'>;
+
 export class FuseChannel {
   private readonly descriptor = openSync(FUSE_DEVICE, 'r+');
   private readonly buffer = Buffer.alloc(MAX_WRITE_BYTES + HEADER_ROOM_BYTES);

@@ -44,6 +44,7 @@ export const EMPTY = Buffer.alloc(0);
 const VERSION = { major: 7, minor: 31 };
 /** Locks are not among them, so the kernel handles those. Nor is its write-back cache, so each write arrives at once. */
 const FEATURES = { asyncRead: 1 << 0, bigWrites: 1 << 5 };
+const FROM_PAGE_CACHE = 1;
 const KEEP_CACHE = 1 << 1;
 const REQUEST_HEADER_BYTES = 40;
 const ATTRIBUTES_BYTES = 88;
@@ -64,7 +65,7 @@ export class FuseRequest {
   /** Valid only until the next request is read. */
   readonly body: Buffer;
 
-  constructor(bytes: Buffer) {
+  constructor(private readonly bytes: Buffer) {
     this.opcode = bytes.readUInt32LE(4);
     this.unique = bytes.readBigUInt64LE(8);
     this.nodeId = Number(bytes.readBigUInt64LE(16));
@@ -72,6 +73,11 @@ export class FuseRequest {
     this.gid = bytes.readUInt32LE(28);
     this.threadId = bytes.readUInt32LE(32);
     this.body = bytes.subarray(REQUEST_HEADER_BYTES);
+  }
+
+  /** Stays valid when the next request is read. */
+  copy(): FuseRequest {
+    return new FuseRequest(Buffer.from(this.bytes));
   }
 
   u32(offset: number): number {
@@ -90,6 +96,11 @@ export class FuseRequest {
   names(offset: number): string[] {
     return this.body.toString('latin1', offset).split('\0');
   }
+}
+
+/** Whether a write request has pages that were changed through `mmap`. */
+export function isMappedWrite(request: FuseRequest): boolean {
+  return (request.u32(20) & FROM_PAGE_CACHE) !== 0;
 }
 
 /** Builds a structure from its unsigned fields of 32 and 64 bits, each given by its offset. Other fields are zero. */

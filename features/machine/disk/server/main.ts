@@ -29,7 +29,8 @@ async function startDisk(settings: ThreadSettings): Promise<void> {
   process.on('message', (request: DiskRequest) => {
     if (request.host !== host) return;
     thread.postMessage(request);
-    wake(mountPoint);
+    // A thread that holds a call is not idle.
+    if (request.action.verb !== 'release') wake(mountPoint);
   });
 }
 

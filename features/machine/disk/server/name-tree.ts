@@ -20,6 +20,8 @@ export class NameTree {
   private readonly root = new Inode(ROOT_ID, constants.S_IFDIR | 0o700);
   private readonly inodes = new Map([[ROOT_ID, this.root]]);
   private lastId = ROOT_ID;
+  /** Valid until a name changes. */
+  private knownPaths: Map<Inode, string> | undefined;
 
   constructor(private readonly listener: TreeListener) {
     this.root.links = 1;
@@ -93,6 +95,12 @@ export class NameTree {
     return paths;
   }
 
+  /** Undefined if the inode has no name. */
+  pathOf(id: number): string | undefined {
+    this.knownPaths ??= this.paths();
+    return this.knownPaths.get(this.get(id));
+  }
+
   private checkRemovable(place: Place): void {
     if (this.lookUp(place).entries?.size) throw new CallError('ENOTEMPTY');
   }
@@ -115,6 +123,7 @@ export class NameTree {
     const previous = entries.get(name);
     entries.delete(name);
     directory.markModified();
+    this.knownPaths = undefined;
 
     if (previous) {
       previous.links--;

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { DeviceFaults } from '../../../../core/simulator/host/disk/faults.ts';
 
-const WATCH_INTERVAL_MS = 5;
+export const WATCH_INTERVAL_MS = 5;
 /** The processes are killed right after a halt. A call that is left by then has no thread that can be watched, as with AIO. */
 const MAX_HALT_MS = 2_000;
 /** The longest delay that a timer accepts. */
@@ -121,7 +121,7 @@ export class SyncQueue {
   }
 }
 
-function isDying(threadId: number): boolean {
+export function isDying(threadId: number): boolean {
   try {
     const status = readFileSync(`/proc/${threadId}/status`, 'utf8');
     const [, pending = '0'] = /^SigPnd:\s*(\w+)/m.exec(status) ?? [];

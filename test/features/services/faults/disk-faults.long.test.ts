@@ -282,18 +282,3 @@ test.each([{ 'file-system': 'posix' }, { 'relies-on-syncfs': true }])(
     await expect(run([{ wait: '1s' }], simulated)).rejects.toThrow(/cluster\/service-disk-option/);
   },
 );
-
-test.each(['fsync', 'connect', 'send'])(
-  'an optional trigger at a real `%s` proves nothing',
-  async (call) => {
-    const kill = {
-      fault: 'kill',
-      process: 'Member',
-      host: 's1',
-      after: { call },
-      'if possible': true,
-    };
-    const notes = await diskNotes([kill, { wait: '10ms' }], { disk: { isolated: false } });
-    expect(notes).toEqual(['check/real-disk']);
-  },
-);

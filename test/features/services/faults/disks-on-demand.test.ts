@@ -28,6 +28,8 @@ test.each([
   { fault: 'replace', host: 'each Member' },
   { fault: 'disk', host: 's1', is: 'full' },
   { ...POWER_OFF, host: 'old' },
+  { ...KILL, after: { call: 'fsync' } },
+  { fault: 'reboot', host: 'old', before: { call: 'unlink' } },
   { ...POWER_OFF, host: ['z1', 'c1'] },
   { repeat: 2, steps: [{ choose: 1, steps: [KILL, POWER_OFF] }] },
 ])('%j needs them', async (step) => {
@@ -37,6 +39,8 @@ test.each([
 test.each([
   KILL,
   { fault: 'reboot', host: 's1' },
+  { ...KILL, after: { event: 'node/printed' } },
+  { fault: 'kill', process: 'QuorumPeerMain', after: { call: 'fsync' } },
   { ...POWER_OFF, synced: true },
   { ...POWER_OFF, host: 'z1' },
   { ...POWER_OFF, host: 'leader QuorumPeerMain' },

@@ -231,6 +231,22 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts>> = {
     '`dir` 指的是模拟的目录，所以该故障无法影响 {host} 上的真实进程',
     '请去掉 `dir`。这样故障会影响该主机的整个数据目录。',
   ],
+  'cluster/unseen-call': [
+    '真实进程的 `{call}` 调用不可见，所以不能触发故障',
+    '请使用 `write`、`fsync`、`rename` 或 `unlink`，或者 `node/printed` 之类的事件。',
+  ],
+  'cluster/call-without-disk': [
+    '真实进程的 `{call}` 调用只有在隔离磁盘上才可见',
+    '请在集群中设置 `disk: { isolated: true }`。',
+  ],
+  'cluster/path-outside-disk': [
+    '`{path}` 不是数据目录内的路径，而该目录之外的调用都不可见',
+    '请给出文件名或路径的末尾部分，例如 `wal/*.log`。',
+  ],
+  'cluster/path-of-simulated-call': [
+    '`path` 不能用于筛选模拟进程的 `{call}` 调用',
+    '请去掉 `path`，改用 `nth` 选择调用。',
+  ],
   'cluster/member-traffic': [
     '故障 `{fault}` 只会影响真实进程之间的流量，而这些流量不经过 Quorate',
     '请从 `network` 中去掉 `isolated: false`。参见 docs/services.md。',

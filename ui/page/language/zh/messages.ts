@@ -1981,8 +1981,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'torn-keeps-earlier-writes': '`torn` 会保留被撕裂的那次写入之前的写入',
   'synced-leaves-nothing': '`synced` 不会留下未同步的数据',
   'holds-no-recipe-lock': '{1} 既不是 `lock-user`，也不是 `master-candidate`',
-  'calls-not-seen': '无法触发该故障，因为它的 `{1}` 调用不可见',
-  'trigger-on-printed': '请使用 `after: { event: node/printed }`，并用 `text` 指定要等待的内容。',
+  'call-never-seen': '未被观察到调用 `{1}`，所以该故障从未触发',
+  'only-data-calls-seen':
+    '对于真实进程，只有其数据目录中的 `write`、`fsync`、`rename` 和 `unlink` 调用可见，通过 `mmap` 的写入不可见。',
 
   // Results of several hosts
   'value-of-one-host': '该步骤在 {2} 台主机上运行，而 `{1}` 只是其中一台的结果',
