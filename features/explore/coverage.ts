@@ -68,7 +68,7 @@ export function stormCoverage(
   const isCombinationTried =
     hitLinks.at(-1) === links.at(-1) && effective.includes(stormFaults(storm).at(-1)!);
   const struckOpenings = drawnFaults(storm)
-    .filter((fault) => effective.includes(fault))
+    .filter((fault) => effective.includes(fault) && !fault.isPreparation)
     .flatMap(({ item }) =>
       storm.kind === 'opening' ? (storm.items?.[item!] ?? storm).opening : [],
     );

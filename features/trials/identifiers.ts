@@ -106,6 +106,8 @@ export const OPENING_NAMES = {
     `${fault} of ${state === undefined ? role : `${state} ${role}`}`,
   onHost: (storm: string, host: string) => `${storm} on ${host}`,
   killAfterCommand: (command: string, role: string) => `${command}, then kill of ${role}`,
+  stopAfterKill: (role: string) => `stop after kill of ${role}`,
+  killInRecovery: (role: string) => `kill during recovery of ${role}`,
   round: (pattern: string, role: string) => `round ${pattern} of ${role}`,
   crash: (fault: string, event: string, role: string) => `${fault} at ${event} of ${role}`,
   outage: (fault: string, event: string, role: string) => `long ${fault} at ${event} of ${role}`,

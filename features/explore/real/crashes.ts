@@ -37,7 +37,7 @@ export function crashesOfAll(
   random: RandomStream,
 ): OpeningStorm[] {
   const { roles = [] } = subject.own ?? {};
-  const mainRole = roles.find(({ leads }) => leads) ?? roles[0];
+  const mainRole = mainRoleOf(subject);
   if (!mainRole) return [];
 
   const crashes = [roles, roles, [mainRole]].map((victims) => crashOf(victims, subject, random));
@@ -47,11 +47,35 @@ export function crashesOfAll(
     crashes.push(...cutsAfterFailedSync(cut, subject), ...aimedCuts(cut, subject));
 
   const opening = OPENING_NAMES.round('blackout', mainRole.role);
+  return stormsInBursts(opening, crashes, base, subject, random);
+}
+
+/** Makes a storm of each crash that the rules allow. It begins while the clients write in a burst. */
+export function stormsInBursts(
+  opening: string,
+  crashes: readonly (readonly StormAction[])[],
+  base: BaseStorm,
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): OpeningStorm[] {
   const untilBurst = untilAnswers(paceOf(subject), ANSWERS_BEFORE_CRASH);
   return crashes
     .map((crash) => openingStorm(opening, base, [untilBurst, ...crash]))
     .filter((storm) => obeysRules(storm, subject))
     .map((storm) => withEnding({ ...storm, hasBursts: true }, subject, [], random));
+}
+
+export function mainRoleOf({ own }: ScenarioUnderTest): TargetRole | undefined {
+  return own?.roles.find(({ leads }) => leads) ?? own?.roles[0];
+}
+
+export function faultOfAll(
+  kind: 'kill' | 'stop',
+  { role }: TargetRole,
+  { generator }: ScenarioUnderTest,
+  random: RandomStream,
+): StormAction {
+  return untimed(generator.fault(kind, random, { role, count: 'each' }, (dice) => dice.process())!);
 }
 
 /** Kills the members if a power failure is forbidden, or would spare one that shares its host with the clients. */
@@ -70,14 +94,12 @@ function crashOf(
   }
 
   if (!generator.kinds.includes('kill')) return [];
-  return roles.map(({ role }) =>
-    untimed(generator.fault('kill', random, { role, count: 'each' }, (dice) => dice.process())!),
-  );
+  return roles.map((role) => faultOfAll('kill', role, subject, random));
 }
 
 /**
- * Two cuts during an fsync, for the fixed tear and a drawn one, and one just after a rename. The calls of a real process
- * cannot trigger a fault, so a hung disk holds the moment until the power fails. It only places the cut, and so does
+ * Two cuts during an fsync, for the fixed tear and a drawn one, and one just after a rename. A trigger would catch only
+ * one host at its moment, so a hung disk holds each until the power fails. It only places the cut, and so does
  * not count as a fault.
  */
 function aimedCuts(cut: StormAction, subject: ScenarioUnderTest): StormAction[][] {

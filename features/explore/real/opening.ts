@@ -11,6 +11,7 @@ import {
 } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { crashesOfAll } from './crashes.ts';
+import { cleanRestartsAfterCrash, killsDuringRecovery } from './recoveries.ts';
 import { joinStorms } from './series.ts';
 
 /** A lost write may show only in the final reads, so a longer series would delay its finding. */
@@ -18,8 +19,8 @@ const MAX_ITEMS = 4;
 const RESTARTING_KINDS: readonly unknown[] = ['kill', 'power-off'];
 
 /**
- * Returns the crashes of all members, and then `storms` in series. The arrangement does not depend on measured times,
- * since each shard has its own.
+ * Returns the crashes of all members, those during their recovery, and then `storms` in series. The arrangement does not
+ * depend on measured times, since each shard has its own.
  */
 export function arrangeRealOpening(
   storms: readonly OpeningStorm[],
@@ -27,13 +28,20 @@ export function arrangeRealOpening(
   subject: ScenarioUnderTest,
   random: RandomStream,
 ): OpeningStorm[] {
-  const crashes = splitSeries(crashesOfAll(base, subject, random), subject, Infinity).slice(0, 1);
-  const others = storms.filter(({ opening }) => opening !== crashes[0]?.[0]?.opening);
-  const groups = mayShareCluster(base, subject)
-    ? groupStorms(others).flatMap((group) => splitSeries(group, subject))
-    : others.map((storm) => [storm]);
+  const [crashes = []] = splitSeries(crashesOfAll(base, subject, random), subject, Infinity);
+  const restarts = cleanRestartsAfterCrash(base, subject, random);
+  const recoveries = killsDuringRecovery(base, subject, random);
+  const others = storms.filter(({ opening }) => opening !== crashes[0]?.opening);
 
-  return [...crashes, ...groups].map((items) => joinStorms(items, subject));
+  // The clean restart takes only seconds, so it hardly delays the crashes that share its cluster.
+  const groups = mayShareCluster(base, subject)
+    ? [
+        ...splitSeries([...restarts, ...crashes], subject, Infinity),
+        ...[recoveries, ...groupStorms(others)].flatMap((group) => splitSeries(group, subject)),
+      ]
+    : [crashes, ...[...restarts, ...recoveries, ...others].map((storm) => [storm])];
+
+  return groups.filter(({ length }) => length > 0).map((items) => joinStorms(items, subject));
 }
 
 function mayShareCluster(base: Storm, { nemesis, isWhole }: ScenarioUnderTest): boolean {

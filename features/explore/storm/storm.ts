@@ -133,6 +133,8 @@ export interface StormAction {
   readonly isOwn?: boolean;
   /** True for the wait in which clients write something that a round or a chain can lose. */
   readonly isWarmUp?: boolean;
+  /** True for a fault that only prepares a later one, and so completes no case of the opening. */
+  readonly isPreparation?: boolean;
   /** In a series: the index of the item that the step belongs to. */
   readonly item?: number;
   /** Set if the step checks that the service works. */

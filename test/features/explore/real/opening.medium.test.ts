@@ -69,26 +69,43 @@ const faultsOf = (storm: Storm) => drawnFaults(storm).map(({ step }) => step);
 test('the opening begins with crashes of all members in bursts, and then shares clusters', async () => {
   const { storms, subject, trials } = await search({ disk: { isolated: false } });
   expect(faultsOf(subject.firstRuns[1]!.storm)).toMatchObject([{ between: ['leader Db', HOSTS] }]);
-  expect(faultsOf(storms[0]!)).toMatchObject(Array(3).fill({ fault: 'power-off', host: HOSTS }));
+  expect(faultsOf(storms[0]!)).toMatchObject(
+    ['kill', 'stop', 'power-off', 'power-off', 'power-off'].map((fault) => ({
+      fault,
+      host: HOSTS,
+    })),
+  );
   expect(stormToScenario(storms[0]!, subject).workloads).toMatchObject({
     clients: { bursts: true },
   });
 
-  expect(storms.map(({ opening }) => opening.split(', ')[0]).slice(0, 4)).toEqual([
-    'round blackout of Db',
+  expect(storms.map(({ opening }) => opening.split(', ')[0]).slice(0, 5)).toEqual([
+    'stop after kill of Db',
+    'kill during recovery of Db',
     'partition of leader Db',
     'kill of leader Db',
     'kill of follower Db',
   ]);
-  expect(storms).toHaveLength(5);
-  expect(openingCases(storms)).toHaveLength(11);
+  expect(storms).toHaveLength(6);
+  expect(openingCases(storms)).toHaveLength(13);
   for (const storm of storms) expect((await trials.load(storm)).problems).toEqual([]);
 });
 
 test('without power failures, all members are killed, within the limit on faults', async () => {
   const { storms } = await search({ nemesis: { except: 'power-off', faults: 2 } });
-  expect(faultsOf(storms[0]!)).toMatchObject(Array(2).fill({ fault: 'kill', host: HOSTS }));
+  expect(faultsOf(storms[1]!)).toMatchObject(Array(2).fill({ fault: 'kill', host: HOSTS }));
   expect(Math.max(...storms.map((storm) => faultsOf(storm).length))).toBe(2);
+});
+
+test.each([
+  [{}, ['write', 'unlink', 'rename']],
+  [{ kinds: ['kill'] }, ['node/printed']],
+])('with %o, a recovery is killed at %o', async (nemesis, moments) => {
+  const { storms, trials } = await search({ nemesis });
+  const storm = storms.find(({ opening }) => opening === 'kill during recovery of Db')!;
+  const triggers = faultsOf(storm).flatMap(({ before, after }) => before ?? after ?? []);
+  expect(triggers.map(({ call, event }) => call ?? event)).toEqual(moments);
+  expect((await trials.load(storm)).problems).toEqual([]);
 });
 
 test('a spared majority never crashes', async () => {
@@ -99,7 +116,7 @@ test('a spared majority never crashes', async () => {
 
 test('an accepted cause cannot hide another item', async () => {
   const accept = [{ cause: 'clients-is-not-served-during-kill', because: 'it has no failover' }];
-  expect((await search({ nemesis: { accept } })).storms).toHaveLength(11);
+  expect((await search({ nemesis: { accept } })).storms).toHaveLength(15);
 });
 
 test('a command that must be undone shares no cluster', async () => {
@@ -110,7 +127,7 @@ test('a command that must be undone shares no cluster', async () => {
     actions,
   }));
   const storms = arrangeRealOpening(cases, guide.calm(), subject, new RandomStream(1, 'test'));
-  expect(storms.slice(1)).toEqual(cases);
+  expect(storms.slice(2)).toEqual(cases);
 });
 
 test('several leaders get more keys, and every member is cut off', async () => {
