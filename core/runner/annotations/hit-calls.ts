@@ -1,4 +1,4 @@
-/** Adds to each fault step the call that triggered it, which comes only after the step has ended. */
+/** Adds to each fault step the call that triggered it, which comes only after the step has ended. A fault that never fired has hit no host. */
 
 import type { StepResult } from '../../result/step.ts';
 import { readHitCalls } from '../../simulator/host/records/hit-call.ts';
@@ -13,7 +13,14 @@ export function withHitCalls(
   const byPath = new Map(
     readHitCalls(annotations).map(([id, call]) => [injected.get(id)?.path, call]),
   );
+  const faultsByPath = Map.groupBy(injected.values(), ({ path }) => path);
+
   return steps.map((step) => {
+    if (faultsByPath.get(step.path)?.every(({ times }) => times.beganAt === undefined)) {
+      const { hit: _hit, ...unfired } = step;
+      return unfired;
+    }
+
     const hitCall = byPath.get(step.path);
     return hitCall ? { ...step, hitCall } : step;
   });

@@ -35,7 +35,7 @@ export const fault = defineVerb({
     },
     before: {
       about:
-        'Injects the fault on the host just before a process makes this call or emits this event',
+        'Injects the fault on the host just before a process makes this call or emits this event. For a real process, `path` selects the file',
       takes: 'trigger',
       example: 'before: { call: fsync, nth: 2 }',
     },

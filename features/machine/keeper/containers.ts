@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { singleQuoted as quote } from '../../../core/plugin/values/shell-words.ts';
 import { waitForExitError } from '../tools/exit-error.ts';
+import { START_SCRIPT } from './marker.ts';
 import { hasChild } from './process-tree.ts';
 import type { Container, Launch } from './protocol.ts';
 import { ATTACH, inChildProcess, mountLines, startScript } from './start-script.ts';
@@ -28,7 +29,7 @@ const NAMESPACE_POLL_MS = 5;
  * The script is a variable, since arguments would show the container's secrets in the machine's process list for as
  * long as it runs. The shell stays outside of a new PID namespace, whose first process is its child.
  */
-const WRAPPER = `trap : HUP INT TERM\n${inChildProcess('set -e; eval "$START"')}`;
+const WRAPPER = `trap : HUP INT TERM\n${inChildProcess(`set -e; eval "$${START_SCRIPT}"`)}`;
 
 /**
  * Mounts these directories at `root` in the working directory. Relative paths keep commas and colons out of the options.
@@ -65,7 +66,7 @@ export class Containers {
       ...launch,
       command: 'exec',
       args: [...enter, ...unshare, 'sh', '-c', WRAPPER],
-      env: { PATH: toolPath, START: startScript(launch, container) },
+      env: { PATH: toolPath, [START_SCRIPT]: startScript(launch, container) },
     };
   }
 

@@ -6,6 +6,7 @@ import { finished } from 'node:stream/promises';
 import { setTimeout } from 'node:timers/promises';
 import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import type { Containers } from './containers.ts';
+import { START_SCRIPT } from './marker.ts';
 import type { Execution, TerminalSettings } from './network-protocol.ts';
 import type { OutputPipes } from './output-pipes.ts';
 import { ProcessTree } from './process-tree.ts';
@@ -69,10 +70,12 @@ export class Executions {
     if (!terminal) return launch;
 
     // In a container, `script` must be in the PID namespace too, or a shell could not hand the terminal back.
-    const inner = container ? launch.env.START! : `exec ${args.map(singleQuoted).join(' ')}`;
+    const inner = container
+      ? launch.env[START_SCRIPT]!
+      : `exec ${args.map(singleQuoted).join(' ')}`;
     const outer = terminalScript(terminal);
     return container
-      ? { ...launch, env: { ...launch.env, IN_TERMINAL: inner, START: outer } }
+      ? { ...launch, env: { ...launch.env, IN_TERMINAL: inner, [START_SCRIPT]: outer } }
       : { ...launch, command: outer, args: [], env: { ...env, IN_TERMINAL: inner } };
   }
 }

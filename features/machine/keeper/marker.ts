@@ -7,6 +7,8 @@ import { createHash } from 'node:crypto';
 
 /** The variable that marks every process of a run. Its value, the marker, is `RUN/NUMBER/`. */
 export const MARKER = 'QUORATE_PROCESS';
+/** The variable with the script that prepares a container. Its tools inherit it, but the container's program does not. */
+export const START_SCRIPT = 'QUORATE_START';
 
 const NUMBERS_PER_RUN = 2 ** 20;
 /** Far more than any machine has, in case a program reads the limit. */
@@ -27,7 +29,8 @@ export function markedProcessId(
   runId: string,
   readProc: (file: string) => string,
 ): number | undefined {
-  const number = markedNumber(runId, readProc);
+  const isPreparingContainer = `\0${readProc('environ')}`.includes(`\0${START_SCRIPT}=`);
+  const number = isPreparingContainer ? undefined : markedNumber(runId, readProc);
   return number !== undefined && number % 2 === 0 ? number / 2 : undefined;
 }
 

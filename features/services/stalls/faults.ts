@@ -1,6 +1,7 @@
 /** The exposures of faults: where could a stall have made a fault differ from the one in the timeline? */
 
 import type { Step } from '../../../core/scenario/model.ts';
+import { systemCallOf } from '../../../core/scenario/real-triggers.ts';
 import type { FaultPeriod } from '../faults/real-faults.ts';
 import { around, clipped, type Exposure, justBefore, type Period } from './exposure.ts';
 import { checksOf, isFixedWait, type TimedSteps } from './step-times.ts';
@@ -38,7 +39,9 @@ export function exposuresOfFaults(
       exposures.push({ ...gap, effect: 'longer-gap', periods: grace });
       exposures.push({ ...gap, effect: 'late-fault', periods: [justBefore(grace[0][0])] });
     }
-    if (step.armed || (previous && marksMoment(previous)))
+    // A process waits in the system call that triggers a fault, however long the stall is.
+    const mayComeLate = step.armed ? !systemCallOf(step.armed) : previous && marksMoment(previous);
+    if (mayComeLate)
       exposures.push({ subject: step, effect: 'late-fault', periods: [around(startUs)] });
     return exposures;
   });

@@ -116,6 +116,7 @@ describe.skipIf(lacksDisks)('a fault at a call', () => {
     const member = memberThat('echo 1 >${{ dir }}/a; sync ${{ dir }}/a');
     const { result } = await run(member, [kill, GO, { wait: RETURNED, within: '1m' }]);
     expect(result.vacuous.map(({ code }) => code)).toContain('check/real-disk');
+    expect(result.steps.find(({ verb }) => verb === 'fault')).not.toHaveProperty('hit');
   });
 
   test('passes with `if possible` once it has fired', async () => {

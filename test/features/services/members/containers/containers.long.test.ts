@@ -127,6 +127,23 @@ test.skipIf(cannotRun)(
   },
 );
 
+test.skipIf(cannotRun)(
+  "the member's call fires a fault, but not the filling of its volume",
+  async () => {
+    const member = { command: 'redis-server --appendonly yes', states: { up: 'Ready to accept' } };
+    const kill = { fault: 'kill', process: 'Member', host: 's1' };
+    const timeline = [
+      kill,
+      { host: 's1', run: 'Wipe' },
+      { ...kill, before: { call: 'rename' }, as: 'kill' },
+      { heal: 'daemons' },
+      { expect: { process: 'Member', host: 's1', is: 'gone' }, since: 'kill', within: '1m' },
+    ];
+    const { stdout } = await run(member, timeline, {}, '--no-strict');
+    expect(stdout).toMatch(/hit rename data\/\S*temp-.*PASS/s);
+  },
+);
+
 test.skipIf(cannotRun)('a tmpfs is emptied by the start of its member alone', async () => {
   const timeline = [
     sh('echo written >/data/a'),
