@@ -244,17 +244,23 @@ function triggerCases(word: 'before' | 'after'): Cases {
     isStricter: true,
     needs: REQUESTS,
   });
+  const missingSave = (trigger: Plain, otherwise: string): Case => ({
+    step: { fault: 'disk', host: 'c1', is: 'slow', [word]: trigger },
+    after: [client('save saved')],
+    otherwise,
+    isStricter: true,
+    needs: { disk: true },
+  });
   return {
     [word]: atSecondRequest,
     [`${word}.nth`]: atSecondRequest,
     [`${word}.call`]: {
       ...neverFiring({ call: 'symlink' }, 'send'),
-      for: {
-        'real process': {
-          step: { ...KILL, [word]: { call: 'write' }, 'if possible': true },
-          isNotedAs: 'check/real-disk',
-        },
-      },
+      for: { 'real process': missingSave({ call: 'unlink' }, 'fsync') },
+    },
+    [`${word}.path`]: {
+      ...missingSave({ call: 'fsync', path: 'other' }, 'saved'),
+      rejectedFor: ['simulated role', 'Node program'],
     },
     [`${word}.event`]: {
       ...neverFiring({ event: 'workload/stopping' }, 'node/printed'),
