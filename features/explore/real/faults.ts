@@ -18,6 +18,8 @@ export function forRealProcesses(
 ): StormAction | undefined {
   const { kind = '', step, victims = [] } = fault;
   if (kind === 'clock' || needsAbsentSystem(kind, cluster, registry)) return undefined;
+  // A call that is drawn for a simulated process may be one that the disk does not see.
+  if ((step.before ?? step.after)?.call) return undefined;
 
   // Many a correct database exits when its disk is full or fails, which a storm would report as a crash.
   if (kind === 'disk')

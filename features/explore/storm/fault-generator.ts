@@ -277,7 +277,8 @@ export class FaultGenerator {
     const fault = this.fault(kind, random, preferred);
     if (!fault) return [];
 
-    const injection = sometimesAtCall(fault, random);
+    const atCall = drawCallTrigger(fault, random);
+    const injection = (atCall && this.adapt(atCall)) ?? fault;
     if (!restart) return [...delay, injection];
     return [...delay, restart, this.gap(random), injection];
   }
@@ -339,10 +340,11 @@ export function withTrigger(fault: StormAction, trigger: Trigger): StormAction |
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
 }
 
-function sometimesAtCall(fault: StormAction, random: RandomStream): StormAction {
+/** Most faults get none. */
+function drawCallTrigger(fault: StormAction, random: RandomStream): StormAction | undefined {
   const call = { call: random.pick(ODDS.long.systemCall), nth: ODDS.long.nthSystemCall(random) };
-  if (!ODDS.long.waitsForSystemCall(random)) return fault;
-  return withTrigger(fault, { [random.pick(['before', 'after'])]: call }) ?? fault;
+  if (!ODDS.long.waitsForSystemCall(random)) return undefined;
+  return withTrigger(fault, { [random.pick(['before', 'after'])]: call });
 }
 
 /** Prefers the victim of `before`, its host, or nothing. */

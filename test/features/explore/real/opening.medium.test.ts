@@ -143,6 +143,14 @@ test("the user's own number of keys stays, with a note", async () => {
   expect(subject.notes.map(({ code }) => code)).toContain('explore/few-keys');
 });
 
+test('no random fault waits for a call, which the disk might not see', async () => {
+  const { generator } = (await search()).subject;
+  const steps = Array.from({ length: 100 }, (_, seed) =>
+    generator.next(['kill'], undefined, new RandomStream(seed, 'test')),
+  ).flatMap((actions) => actions.map(({ step }) => step));
+  expect(steps.filter(({ before, after }) => before ?? after)).toEqual([]);
+});
+
 test('a swarm storm waits for about a minute', async () => {
   const { guide } = await search({ nemesis: { spare: 'majority of Db' } });
   const { actions, kind } = guide.next(new RandomStream(1, 'test'), true);
