@@ -1,6 +1,6 @@
 /**
  * Schedules a selection that has real processes. Isolated real runs overlap while the machine has room. Everything
- * else runs alone: simulations, which would take the members' processor time, runs that could meet, and repetitions.
+ * else runs alone: simulations, which would take the members' processor time, runs that could meet, and most repetitions.
  */
 
 import { resolve } from 'node:path';
@@ -79,10 +79,12 @@ export class SideBySide {
   }
 
   private async inCompany(
-    { scenario }: PlannedRun,
+    planned: PlannedRun,
     state: { isInCompany: boolean },
     attempts: Attempts,
+    isRepetition = false,
   ): Promise<ExecutedRun> {
+    state.isInCompany = true;
     this.pool.growTo(this.company.size + 1);
     const attempt = this.company.include(attempts.execute).finally(() => {
       state.isInCompany = false;
@@ -92,15 +94,26 @@ export class SideBySide {
     const { outcome, disturbances } = await attempt;
 
     const note =
-      disturbances && noteOnDisturbance(outcome.report, disturbances, scenario, this.settings);
-    if (!note) return outcome;
+      disturbances &&
+      noteOnDisturbance(outcome.report, disturbances, planned.scenario, this.settings);
+    if (!note) {
+      this.maxCompany = Math.min(this.jobs, this.maxCompany + 1);
+      return outcome;
+    }
 
-    // Repetitions cost more than company saves, so a selection that keeps needing them ends up serial.
-    this.maxCompany = Math.ceil((this.company.size + 1) / 2);
-    this.isDraining = true;
+    // Repetitions cost more than company saves, so the company shrinks faster than it grows again.
+    const { size } = this.company;
+    // A pass gets one more try beside the others, since they would all have to wait for it.
+    const staysInCompany =
+      outcome.report.passed && !isRepetition && disturbances.sharedPath === undefined;
+    this.maxCompany = staysInCompany ? Math.max(2, size) : Math.ceil((size + 1) / 2);
+    this.isDraining ||= !staysInCompany;
     await attempts.discard(outcome, 'other runs may have disturbed it');
 
-    const repeated = await this.alone(attempts);
+    const repeated =
+      staysInCompany && !this.isDraining
+        ? await this.inCompany(planned, state, attempts, true)
+        : await this.alone(attempts);
     return { ...repeated, report: withAddedNotes(repeated.report, [note]) };
   }
 

@@ -29,6 +29,8 @@ export class Company {
   private readonly directories: DirectoryWatch;
   private stopMeter: (() => unknown) | undefined;
   private overloadSeconds = 0;
+  /** Of all runs so far. */
+  private readonly spent = { coreSeconds: 0, runSeconds: 0 };
 
   constructor(keptLogs: string | undefined) {
     this.directories = new DirectoryWatch(keptLogs);
@@ -82,9 +84,13 @@ export class Company {
   }
 
   private addSecond({ cores, memoryMb, outsideFile }: Usage, load: number): void {
-    const { size } = this;
+    const { size, spent } = this;
     this.sharedPath ??= outsideFile;
-    this.capacity.expect({ cores: cores / size, memoryMb: memoryMb / size });
+    // One second would mislead: runs are nearly idle while a member is down, and busiest when it starts.
+    spent.coreSeconds += cores;
+    spent.runSeconds += size;
+    const meanCores = spent.coreSeconds / spent.runSeconds;
+    this.capacity.expect({ cores: Math.max(meanCores, cores / size), memoryMb: memoryMb / size });
 
     const isOverloaded =
       size > 1 && load > MAX_LOAD && cores / machineResources().cores >= MIN_OWN_SHARE;
