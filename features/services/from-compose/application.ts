@@ -57,7 +57,7 @@ export function planApplication(
     reject('--write', 'it must go to the same service and port as `--read`');
 
   // Enough clients to fill a pool of connections while a dependency hangs.
-  const pace = { clients: 10, every: '600ms', timeout: '10s', 'must-answer': true };
+  const pace = { clients: 10, every: '1s', timeout: '10s', 'must-answer': true };
   const workload = writing
     ? {
         model: 'set',
