@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { Document, isMap, isSeq, visit } from 'yaml';
+import { Document, isMap, isSeq, stringify, visit } from 'yaml';
 import { unique } from '../core/base/util/lists.ts';
 import { knownWorkloadName } from '../core/plugin/declarations/programs.ts';
 import { createScalarNode } from '../core/plugin/values/problem.ts';
@@ -22,7 +22,7 @@ import {
 } from '../features/services/from-compose/read-cluster.ts';
 import { describeRemarks, type Remark } from '../features/services/from-compose/remarks.ts';
 import { recoverySteps } from '../features/services/from-compose/scenarios.ts';
-import { hostNames } from '../features/services/from-compose/service.ts';
+import { freeName, hostNames } from '../features/services/from-compose/service.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import type { Style } from '../report/text/style.ts';
 import {
@@ -38,6 +38,7 @@ export { runsHadoop } from '../features/import/sources/compose/runs-hadoop.ts';
 const MAX_FLOW_LENGTH = 90;
 const WRITES_SCENARIO = 'writes.yaml';
 const APPLICATION_SCENARIO = 'application.yaml';
+const BOUND_NAMES = ['users', 'back', 'settled', 'length', 'member'];
 
 interface ComposeScaffold {
   readonly files: Map<string, string>;
@@ -68,6 +69,7 @@ export function composeScaffold(
   const firstMember = groups.flatMap(({ services }) => services).find(({ isJob }) => !isJob)!;
   const replacements: Replacement[] = [
     ...common,
+    ...renamedIfTaken(read),
     [/\bown-title\b/g, 'the images'],
     [/\bown-client\b/g, clientHost],
     [/\bown-service\b/g, firstMember.name],
@@ -104,12 +106,24 @@ export function composeScaffold(
   return { files, read, prerequisites, firstScenario: application && APPLICATION_SCENARIO };
 }
 
+/** The scenarios bind these names, which must differ from those of the hosts. */
+function renamedIfTaken({ plan }: ReadProject): Replacement[] {
+  const hosts = Object.keys(plan.attachments);
+  return BOUND_NAMES.filter((name) => hosts.includes(name)).map((name) => [
+    new RegExp(`(?<=as: |since: |{{ |each: { |measure: |^  |workloads: { )${name}\\b`, 'gm'),
+    freeName(name, [...hosts]),
+  ]);
+}
+
 function applicationScenario(
   { victims, hasWrites }: Application,
   replacements: readonly Replacement[],
 ): string {
   const parts = templateFiles('compose/parts', [
-    [/\bown-services\b/g, `[${victims.join(', ')}]`],
+    [
+      /\bown-services\b/g,
+      stringify(victims, { flow: true, flowCollectionPadding: false, lineWidth: 0 }).trim(),
+    ],
     [/\bown-successes\b/g, hasWrites ? 'acknowledged-writes' : 'acknowledged'],
     [/\bown-work\b/g, hasWrites ? 'writes' : 'reads'],
     ...replacements,

@@ -21,6 +21,9 @@ import type { RunSettings } from './settings.ts';
  */
 const LASTING_OVERLOAD_SECONDS = { failure: 3, pass: 10 };
 
+/** A brief overload does not explain a missed limit that is over ten times as long. */
+const NEGLIGIBLE_SHARE = 0.1;
+
 /** Returns the note for the run that must replace this one, or undefined if this one counts. */
 export function noteOnDisturbance(
   report: ScenarioReport,
@@ -66,5 +69,8 @@ function mayHaveBeenSlowed(
   if (hasOtherFinding(report, isStrict)) return false;
 
   const { isRepeatable = false, hasFailedByTiming = false } = realProcesses ?? {};
-  return isRepeatable || (hasFailedByTiming && overloadSeconds > 0);
+  const { startMs = 0, endMs = 0 } =
+    report.steps.findLast(({ path }) => path === failure?.step) ?? {};
+  const isLimitAffected = overloadSeconds * 1_000 > (endMs - startMs) * NEGLIGIBLE_SHARE;
+  return isRepeatable || (hasFailedByTiming && isLimitAffected);
 }

@@ -5,6 +5,8 @@ import type { LinkRule } from '../../simulator/host/network/links.ts';
 import type { RunContext } from '../run-context.ts';
 import { Downtimes } from './audit/downtimes.ts';
 
+const TRIPS_PER_REQUEST = 4;
+
 export interface SentRequest extends Period {
   /** The client's host. */
   readonly client: string;
@@ -20,19 +22,34 @@ export class Reachability {
     this.downtimes = new Downtimes(context);
   }
 
-  /** Whether the server ran throughout the request, and no fault affected its link to the client. */
+  /** Whether the server ran throughout the request, and no fault of its link to the client explains the wait. */
   couldAnswer({ client, server, serverRole, from, to }: SentRequest): boolean {
     const overlaps = (fromUs = Infinity, toUs = Infinity) => fromUs <= to && toUs >= from;
     const downtimes = this.downtimes.of(server, [serverRole]);
     if (downtimes.some(({ fromUs, toUs }) => overlaps(fromUs, toUs))) return false;
 
     const { linksOf, injected } = this.context.faultState;
-    const isOnPath = (rule: LinkRule) => joins(rule, client, server) || joins(rule, server, client);
+    const port = this.context.scenario.cluster.programs?.find(
+      ({ name }) => name === serverRole,
+    )?.http;
+    const isOnPath = (rule: LinkRule) =>
+      (joins(rule, client, server) || joins(rule, server, client)) &&
+      (port === undefined || rule.ports.length === 0 || rule.ports.includes(port)) &&
+      canHoldUp(rule, to - from);
     return ![...linksOf].some(([fault, rules]) => {
       const { beganAt, endedAt } = injected.get(fault)?.times ?? {};
       return rules.some(isOnPath) && overlaps(beganAt, endedAt);
     });
   }
+}
+
+/** A delay explains a timeout only if it takes a good part of the time, over the four trips of a request. */
+function canHoldUp(
+  { cut, blocksNew, lossPpm, delayMs = 0, jitterMs = 0 }: LinkRule,
+  waitUs: number,
+) {
+  const addedUs = TRIPS_PER_REQUEST * (delayMs + jitterMs) * 1_000;
+  return Boolean(cut || blocksNew || lossPpm) || addedUs >= waitUs / 4;
 }
 
 function joins({ from, to }: LinkRule, sender: string, receiver: string): boolean {

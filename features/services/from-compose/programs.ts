@@ -29,7 +29,7 @@ export function groupServices(
     ...services.flatMap(({ name }) => reading.additions.of(name).clients.map(({ key }) => key)),
   ];
   const keyOf = (service: PlannedService) =>
-    known.get(service)?.program ??
+    known.get(service)?.store ??
     JSON.stringify(service.isJob ? service.name : [stemOf(service), service.image]);
 
   return groupBy(services, keyOf).map((members) => {
@@ -40,6 +40,8 @@ export function groupServices(
 }
 
 interface KnownMembers {
+  /** Identifies the store. Those of different kinds may want the same name. */
+  readonly store: string;
   readonly program: string;
   readonly setup: KnownSetup;
 }
@@ -74,7 +76,12 @@ function setUpKnownServices(
       const code = typeof setup === 'string' ? setup : setup.remark;
       if (code) reading.remarks.push({ code, subject: first.name, at: first.at });
       if (typeof setup === 'string') continue;
-      for (const service of members) known.set(service, { program: suffix || kind.program, setup });
+      for (const service of members)
+        known.set(service, {
+          store: kind.program + suffix,
+          program: suffix || kind.program,
+          setup,
+        });
     }
   }
   return known;

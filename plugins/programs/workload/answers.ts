@@ -14,7 +14,7 @@ import {
   withoutMiddle,
 } from '../../../core/plugin/guest.ts';
 import type { Matcher } from '../../../core/plugin/index.ts';
-import { fieldAt, ownValuesIn } from './read-values.ts';
+import { fieldAt, findOwnValues, parseRecords } from './read-values.ts';
 import type { Answer } from './send.ts';
 
 const MAX_QUOTED_LENGTH = 100;
@@ -31,7 +31,8 @@ interface AnswerContext extends Pick<WorkloadPlan, 'model' | 'firstValue'> {
 interface Reading {
   readonly operation: OperationPlan;
   readonly context: AnswerContext;
-  /** Quotes the response. */
+  readonly status: string;
+  /** Also quotes the response. */
   readonly why: string;
 }
 
@@ -60,11 +61,12 @@ export function outcomeOf(
   const quoted = context.isReal
     ? withoutMiddle(said, MAX_REAL_QUOTED_LENGTH)
     : said.slice(0, MAX_QUOTED_LENGTH);
-  const why = `${isHttp ? 'status' : 'exit code'} ${code}${quoted && `: ${quoted}`}`;
+  const status = `${isHttp ? 'status' : 'exit code'} ${code}`;
+  const why = `${status}${quoted && `: ${quoted}`}`;
   if (isAmong(unknown)) return { end: 'unknown', why };
   if (isAmong(failed)) return { end: 'failed', why };
 
-  const reading = { operation, context, why };
+  const reading = { operation, context, status, why };
   if (isAmong(empty)) return acknowledged(null, reading);
   if (isAmong(mismatch)) return acknowledged(false, reading);
 
@@ -79,10 +81,8 @@ function outcomeOfSuccess(text: string, reading: Reading): Outcome {
   if (field === undefined && isBuiltInWrite(reading))
     return acknowledged(name === 'cas' || undefined, reading);
 
-  const content = parseIfJson(text);
-  // The values that a truncated response lacks would count as lost.
-  if (context.firstValue !== undefined && typeof content === 'string' && /^[[{]/.test(content))
-    return { end: 'unknown', why: `${why}, which is not valid JSON` };
+  const content = context.firstValue === undefined ? parseIfJson(text) : parseRecords(text);
+  if (content === undefined) return { end: 'unknown', why: `${why}, which is not valid JSON` };
   if (field === undefined) return acknowledged(singleValue(content), reading);
 
   const found = fieldAt(content, field);
@@ -100,7 +100,15 @@ function acknowledged(output: unknown, reading: Reading): Outcome {
   if (!returnsList(reading)) return { end: 'acknowledged', output };
 
   const { firstValue } = reading.context;
-  const values = firstValue === undefined ? listOfValues(output) : ownValuesIn(output, firstValue);
+  if (firstValue !== undefined) {
+    const found = findOwnValues(output, firstValue);
+    if ('values' in found) return { end: 'acknowledged', output: found.values };
+    const lists = found.rivals.join(' and ');
+    const advice = `the values are in ${lists}, so name one list in the read's \`output\``;
+    return { end: 'unknown', why: `${reading.status}, but ${advice}` };
+  }
+
+  const values = listOfValues(output);
   if (values) return { end: 'acknowledged', output: values };
   return { end: 'unknown', why: `${reading.why}, which is not a list of values` };
 }

@@ -7,6 +7,7 @@ import {
   knownWorkloadName,
   loadModel,
   mainWorkloadOwner,
+  NO_MODEL,
   type ProgramPlan,
   sharedWorkload,
   TIMED_OUT,
@@ -23,7 +24,7 @@ import { leadingStatesOf } from '../role.ts';
 import { adapterInvariant, requireAdapter, startAdapter } from './adapter.ts';
 import { outcomeOf } from './answers.ts';
 import { Login } from './login.ts';
-import { type Answer, send, type Target } from './send.ts';
+import { send } from './send.ts';
 
 /** Election attempts allowed per host. Each attempt elects the target with a probability of at least 1 / hosts. */
 const ROUNDS_PER_HOST = 8;
@@ -75,16 +76,9 @@ function workloadOf(
 ): WorkloadDefinition {
   const { model, operations, firstValue, login, mustAnswer = false } = plan;
   const logins = new WeakMap<System, Login>();
-  const sendInSession = (
-    sys: System,
-    target: Target,
-    sendTo: (target: Target) => Promise<Answer>,
-  ) =>
-    login
-      ? logins
-          .getOrInsertComputed(sys, () => new Login(sys, login))
-          .run(target, (session) => sendTo({ ...target, session }))
-      : sendTo(target);
+  // An application may redirect to its login page, whose status of 200 would look like a success.
+  const followsRedirects = firstValue === undefined && !login && model !== NO_MODEL;
+  const context = { model, firstValue, isReal: command !== undefined };
 
   const shared = sharedWorkload({
     role: name,
@@ -98,11 +92,19 @@ function workloadOf(
     async perform(sys, request) {
       const operation = operations.find((known) => known.name === request.op)!;
       const recipient = adapter ? { server: '127.0.0.1', port: adapter.http } : { port: http };
-      const answer = await sendInSession(sys, { ...request, ...recipient }, (target) =>
-        send(sys, operation, { ...request }, target),
-      );
+      const target = { ...request, ...recipient, followsRedirects };
+
+      const ownLogin = login && logins.getOrInsertComputed(sys, () => new Login(sys, login));
+      const session = await ownLogin?.open(target);
+      const answer =
+        session && 'why' in session
+          ? session
+          : await send(sys, operation, { ...request }, { ...target, session });
       if (adapter && 'why' in answer) requireAdapter(sys, adapter);
-      return outcomeOf(answer, operation, { model, firstValue, isReal: command !== undefined });
+
+      const outcome = outcomeOf(answer, operation, context);
+      if (outcome.end !== 'acknowledged') ownLogin?.onFailure(answer);
+      return outcome;
     },
   });
 

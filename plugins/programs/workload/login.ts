@@ -1,14 +1,15 @@
 /** Logs the clients of one workload process in. They share a session, and renew it when the service rejects it. */
 
-import { type LoginPlan, parseIfJson } from '../../../core/plugin/guest.ts';
+import { type LoginPlan, parseIfJson, withoutMiddle } from '../../../core/plugin/guest.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { fieldAt } from './read-values.ts';
 import { type Answer, type Session, send, type Target } from './send.ts';
 
-const REJECTIONS = [401, 403];
+/** An application with a form redirects to it. */
+const REJECTIONS = [302, 303, 307, 401, 403];
+const MAX_QUOTED_LENGTH = 200;
 
-/** Sends a request within the session. */
-export type SessionRequest = (session: Session) => Promise<Answer>;
+type NoAnswer = Extract<Answer, { why: string }>;
 
 export class Login {
   private session: Session | undefined;
@@ -19,27 +20,30 @@ export class Login {
   ) {}
 
   /** If the login fails, the operation is not sent, and ends with the login's error. */
-  async run(target: Target, request: SessionRequest): Promise<Answer> {
+  async open(target: Target): Promise<Session | NoAnswer> {
     const session = this.session ?? (await this.logIn(target));
-    if ('why' in session) return session;
-
-    this.session = session;
-    const answer = await request(session);
-    if ('code' in answer && REJECTIONS.includes(answer.code)) this.session = undefined;
-    return answer;
+    if (!('why' in session)) this.session = session;
+    return session;
   }
 
-  private async logIn(target: Target): Promise<Session | Extract<Answer, { why: string }>> {
-    const { output: field } = this.plan;
-    // A form sets its cookie in a response that redirects.
-    const answer = await send(this.sys, this.plan, {}, { ...target, followsRedirects: false });
+  onFailure(answer: Answer): void {
+    if ('code' in answer && REJECTIONS.includes(answer.code)) this.session = undefined;
+  }
+
+  private async logIn(target: Target): Promise<Session | NoAnswer> {
+    const { output: field, run } = this.plan;
+    const answer = await send(this.sys, this.plan, {}, target);
     if ('why' in answer) return { ...answer, why: `login: ${answer.why}`, wasSent: false };
 
-    const { code, text, cookies = [] } = answer;
-    if (code >= 400) return { why: `status ${code} from the login: ${text}`, wasSent: false };
+    const { code, text, errors, cookies = [] } = answer;
+    const status = `${run === undefined ? 'status' : 'exit code'} ${code} from the login`;
+    if (run === undefined ? code >= 400 : code !== 0) {
+      const said = withoutMiddle((errors || text).trim().replace(/\s+/g, ' '), MAX_QUOTED_LENGTH);
+      return { why: `${status}: ${said}`, wasSent: false };
+    }
 
     const token = field === undefined ? text.trim() : fieldAt(parseIfJson(text), field);
     if (token !== undefined) return { token: String(token), cookies };
-    return { why: `status ${code} from the login, without the field ${field}`, wasSent: false };
+    return { why: `${status}, without the field ${field}`, wasSent: false };
   }
 }

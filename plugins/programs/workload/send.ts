@@ -14,7 +14,7 @@ export interface Target {
   readonly port: number | undefined;
   readonly timeoutMs: number;
   readonly followsRedirects?: boolean;
-  readonly session?: Session;
+  readonly session?: Session | undefined;
 }
 
 /** The result of a login. */
@@ -26,7 +26,7 @@ export interface Session {
 }
 
 export type Answer =
-  /** `code` is the HTTP status or the exit code. `errors` is the command's stderr. */
+  /** `code` is the HTTP status or the exit code. `errors` is the command's stderr, or the target of a redirect. */
   | {
       readonly code: number;
       readonly text: string;
@@ -79,7 +79,9 @@ async function sendRequest(
     };
     const response = await request(sys, `http://${server}:${port}${path}`, options);
     const cookies = response.headers.get('set-cookie')?.match(/^[^;\n]+/gm) ?? [];
-    return { code: response.status, text: response.text(), errors: '', cookies };
+    const location = response.status >= 300 && response.headers.get('location');
+    const errors = location ? `redirects to ${location}` : '';
+    return { code: response.status, text: response.text(), errors, cookies };
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
     return { why: error.message, wasSent: error.wasSent, isTimeout: error.isTimeout };

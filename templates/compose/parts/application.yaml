@@ -86,3 +86,6 @@ timeline:
           - { measure: users.own-successes, since: settled, is: at least 1 }
           - { measure: users.error-rate, since: settled, is: at most 10% }
         for: 2s
+
+# The last requests end after the timeline. The count is final then, so it needs no watch.
+eventually: { name: the last requests get an answer, expect: { measure: users.timed-out, is: 0 }, for: 1ms }

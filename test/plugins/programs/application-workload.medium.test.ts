@@ -14,7 +14,7 @@ require('http').createServer(({ method, url, headers }, response) => {
   if (url === '/token') return answer(200, { data: { token: session() } });
   if (url === '/form') return answer(303, {}, { Location: '/home', 'Set-Cookie': ['a=' + session() + '; Path=/', 'b=2'] });
   if (LOGIN === 'token' && headers.authorization !== 'Bearer ' + session()) return answer(401, {});
-  if (LOGIN === 'form' && headers.cookie !== 'a=' + session() + '; b=2') return answer(403, {});
+  if (LOGIN === 'form' && headers.cookie !== 'a=' + session() + '; b=2') return answer(302, {}, { Location: '/token' });
 
   if (method === 'GET') return answer(200, { total: orders.length, orders });
   if (bug === 'hangs') return;
@@ -75,9 +75,12 @@ test.each([
   expect(metric('timed-out')).toBe(0);
 });
 
-test("a partition that spares the client's link excuses no hang", async () => {
-  const cut = { fault: 'partition', between: ['s1', 'other'] };
-  const { metric } = await playShop(SET, { BUG: 'hangs' }, cut);
+test.each([
+  { fault: 'partition', between: ['s1', 'other'] },
+  { fault: 'partition', between: ['s1', 'c1'], ports: [22] },
+  { fault: 'delay', between: ['s1', 'c1'], by: '1ms' },
+])('%j excuses no hang', async (fault) => {
+  const { metric } = await playShop(SET, { BUG: 'hangs' }, fault);
   expect(metric('timed-out')).toBe(metric('unknown'));
 });
 

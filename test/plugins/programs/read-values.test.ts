@@ -2,7 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
-import { ownValuesIn } from '../../../plugins/programs/workload/read-values.ts';
+import {
+  fieldAt,
+  findOwnValues,
+  parseRecords,
+} from '../../../plugins/programs/workload/read-values.ts';
 
 const FIRST = 7_000_001;
 
@@ -21,6 +25,7 @@ const SHAPES: Record<string, (values: number[]) => unknown> = {
     Object.fromEntries(values.map((value, at) => [`id-${at}`, recordOf(value, at)])),
   rows: (values) => values.map((value, at) => [at, value, 'open']),
   'rows with the value twice': (values) => values.map((value) => [value, `/orders/${value}`]),
+  lines: (values) => parseRecords(values.map((ref) => `${JSON.stringify({ ref })}\r\n`).join('')),
   html: (values) => values.map((value) => `<li>${value}</li>`).join(''),
 };
 
@@ -28,6 +33,23 @@ test.each(Object.keys(SHAPES))('%s yield each stored value, as often as it is st
   const random = new RandomStream(1, shape);
   for (let round = 0; round < 200; round++) {
     const values = Array.from({ length: random.int(0, 8) }, () => FIRST + random.int(0, 20));
-    expect(ownValuesIn(SHAPES[shape]!(values), FIRST)).toEqual(values);
+    expect(findOwnValues(SHAPES[shape]!(values), FIRST)).toEqual({ values });
   }
+});
+
+test('values may be keys', () => {
+  expect(findOwnValues({ [FIRST]: { count: 1 }, 5: {} }, FIRST)).toEqual({ values: [FIRST] });
+  expect(findOwnValues({ counts: { [FIRST]: 1 } }, FIRST)).toEqual({ values: [FIRST] });
+});
+
+test('two lists with values need an `output`, even while they agree', () => {
+  const response = { orders: [{ ref: FIRST }], data: { audit: [`received ${FIRST}`] } };
+  expect(findOwnValues(response, FIRST)).toEqual({ rivals: ['orders', 'data.audit'] });
+
+  const split = { pending: [{ ref: FIRST }], shipped: [{ ref: FIRST + 1 }] };
+  expect(findOwnValues(fieldAt(split, '*'), FIRST)).toEqual({ values: [FIRST, FIRST + 1] });
+});
+
+test('truncated JSON is no result', () => {
+  expect(parseRecords(`{"ref": ${FIRST}}\n{"ref": 70`)).toBeUndefined();
 });

@@ -61,7 +61,8 @@ export const MYSQL: KnownService = {
   program: 'Mysqld',
   image: /^(mysql|mariadb)$/,
   server: /(^|[\s/;])(mysqld|mariadbd)(\s|$)/,
-  replication: /server.id|replica|wsrep/i,
+  replication:
+    /--server.id|^server.id|wsrep|(MYSQL|MARIADB)_(REPLICATION|MASTER)|CHANGE (MASTER|REPLICATION)/im,
   obstacles: { tls: /require.secure.transport/i },
   setUp({ services, texts, suffix }) {
     const [host, another] = hostNames(services);

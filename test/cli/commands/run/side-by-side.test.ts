@@ -18,6 +18,7 @@ const REAL = { programs: { Db: { command: 'db ${{ data }}' } }, hosts: { s1: { r
 const CLUSTERS: Record<string, object> = {
   real: REAL,
   stalling: REAL,
+  slow: REAL,
   unisolated: { ...REAL, network: { isolated: false } },
   simulated: { plugins: [], hosts: ['s1'] },
 };
@@ -27,7 +28,8 @@ test.each([
   ['real simulated real simulated', '02 1 3'],
   ['simulated simulated real real', '0 1 23'],
   ['real unisolated real real', '0 1 23'],
-  ['stalling real', '01 0'],
+  ['stalling real', '010'],
+  ['stalling slow', '010 0'],
 ])('the runs `%s` overlap as `%s`', async (kinds, expected) => {
   const admits = vi.spyOn(Capacity.prototype, 'admits').mockReturnValue(true);
   onTestFinished(() => admits.mockRestore());
@@ -46,7 +48,8 @@ test.each([
   const execute = async (index: number) => {
     if (active++ === 0) groups.push('');
     groups[groups.length - 1] += String(index);
-    await setImmediate();
+    for (let turns = files[index]!.endsWith('slow.yaml') ? 20 : 1; turns > 0; turns--)
+      await setImmediate();
 
     const isRepeatable = active-- > 1 && files[index]!.endsWith('stalling.yaml');
     return { report: scenario({ realProcesses: { lagMs: 0, isRepeatable } }) };
@@ -75,6 +78,11 @@ const failed = (by: string, hasFailedByTiming = false) =>
 const REPORTS = {
   pass: scenario({}),
   'missed deadline': failed('expect', true),
+  'long wait in vain': {
+    ...failed('expect', true),
+    failure: stub({ by: 'expect', step: '1' }),
+    steps: [stub({ path: '1', startMs: 0, endMs: 30_000 })],
+  },
   'wrong answer': failed('run'),
   'lost write': failed('lost-writes'),
 };
@@ -82,6 +90,7 @@ const REPORTS = {
 test.each([
   ['missed deadline', 0, true],
   ['missed deadline', 1, false],
+  ['long wait in vain', 2, true],
   ['wrong answer', 2, true],
   ['wrong answer', 3, false],
   ['pass', 9, true],

@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
 import { openingCases } from '../../../../features/explore/opening-progress.ts';
+import { withDependenciesFirst } from '../../../../features/explore/real/application.ts';
 import { arrangeRealOpening } from '../../../../features/explore/real/opening.ts';
 import { stormToScenario } from '../../../../features/explore/storm/scenario.ts';
 import {
@@ -14,7 +15,9 @@ import {
 } from '../../../../features/explore/storm/storm.ts';
 import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
 import { StormRunner } from '../../../../features/explore/trial.ts';
+import { loadProject } from '../../../../features/project/load-project.ts';
 import type { TrialOutput } from '../../../../features/trials/runner.ts';
+import { tempProject } from '../../../support/temp-project.ts';
 import { runnerInThisThread } from '../support.ts';
 
 const HOSTS = ['s1', 's2', 's3'];
@@ -184,3 +187,25 @@ test.each<[object, object, string[]]>([
     expect(faults).toEqual(['plain', 'plain', 'plain', ...aimed]);
   },
 );
+
+test("an application's storms begin with its database, although a cache calls itself master", async () => {
+  const workload = { model: 'none', operations: { read: { http: 'GET /' } } };
+  const { root } = tempProject({
+    'compose.yaml': JSON.stringify({
+      services: { api: { image: 'api' }, cache: { image: 'redis' }, db: { image: 'postgres' } },
+    }),
+    'cluster.yaml': JSON.stringify({ compose: '.', services: { api: { http: 80, workload } } }),
+  });
+  const [cluster] = (await loadProject(['cluster.yaml'], { cwd: root })).clusters;
+  const roles = [
+    { role: 'Api', hosts: ['api'] },
+    { role: 'Redis', hosts: ['cache'], leads: 'master' },
+    { role: 'Postgres', hosts: ['db'], leads: 'primary' },
+  ];
+
+  expect(withDependenciesFirst({ roles }, cluster).roles).toEqual([
+    { role: 'Postgres', hosts: ['db'] },
+    { role: 'Redis', hosts: ['cache'] },
+    { role: 'Api', hosts: ['api'] },
+  ]);
+});

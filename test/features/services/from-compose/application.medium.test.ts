@@ -86,3 +86,18 @@ test.each([
 ])('MySQL with %j', async (environment, says) => {
   expect((await init({ db: { image: 'mysql', environment } })).stdout).toContain(says);
 });
+
+test('services may have the names that the scenarios use, and those that YAML reserves', async () => {
+  const names = ['users', 'back', 'settled', 'length', 'member', 'null'];
+  const services = Object.fromEntries(names.map((name) => [name, { image: name }]));
+  const { code, yaml } = await init({ ...services, db: SHOP.db }, '--read', 'users');
+  expect(code).toBe(0);
+  expect(yaml('application').matrix.service).toContain('null');
+});
+
+test('stores of different kinds stay apart, whatever their names and neighbours', async () => {
+  const mysql = { image: 'mysql', environment: { MYSQL_ROOT_PASSWORD: 'example' } };
+  const kafka = { image: 'kafka', environment: { KAFKA_DEFAULT_REPLICATION_FACTOR: '1' } };
+  const { stdout } = await init({ db1: SHOP.db, pg: SHOP.db, db2: mysql, blog: mysql, kafka });
+  expect(stdout.match(/wrote +t.writes-/g)).toHaveLength(4);
+});
