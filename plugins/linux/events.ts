@@ -128,7 +128,7 @@ export const events = {
       output: t.text({ about: 'in a history: its output, as JSON', optional: true }),
     },
     ({ workload, id, end, why, ...added }) => {
-      const how = { unknown: 'gets no response', failed: 'fails' }[end] ?? `is ${end}`;
+      const how = { unknown: 'is not confirmed', failed: 'fails' }[end] ?? `is ${end}`;
       // A report adds `what` from the operation's `workload/begun`, if the trace has that event.
       const subject = 'what' in added ? `\`${added.what}\`` : `operation ${id}`;
       return `${subject} in workload \`${workload}\` ${how}${why && `: ${why}`}`;

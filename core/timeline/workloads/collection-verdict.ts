@@ -165,8 +165,12 @@ function lossHeadline(
   );
   const isElsewhere = lost.every(({ write }) => surviving.has(inputOf(write).value));
   const mayBeLag = isElsewhere && !isSkipped(lost[0]!, history);
+  const hasNeverRead = history.every(({ output }) => !Array.isArray(output) || output.length === 0);
 
   return {
+    ...(hasNeverRead && {
+      hint: msg`[history-nothing-read] No read has ever returned a value, so first check that the write stores it, and that the read shows it.`,
+    }),
     ...(mayBeLag && {
       hint: msg`[history-lost-elsewhere] Another server still has the data, and this run cannot tell a permanent loss from slow replication. To find out, end all faults within the timeline, or raise \`catch-up\`.`,
     }),
@@ -227,7 +231,7 @@ function anomalyHeadline(
       return {
         message: msg`[history-unexpected] a read of \`${workload}\` has an unexpected value`,
         expected: msg`[rule-only-written] A read has only values that clients have written`,
-        hint: msg`[history-unexpected-hint] The service must start empty, an error must not count as an answer, and a write may count as failed only if it never takes effect.`,
+        hint: msg`[history-unexpected-hint] The service must start empty or below \`first-value\`, an error must not count as an answer, and a write may count as failed only if it never takes effect.`,
       };
     case 'duplicated':
       return {

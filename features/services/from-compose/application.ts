@@ -141,16 +141,21 @@ function findTarget(
     reject(flag, `no service that keeps running is named \`${host}\``, hint);
   }
 
-  return { service, port: portInside(service, port) };
+  return { service, port: portInside(flag, service, port) };
 }
 
-function portInside(service: PlannedService, port: number | undefined): number {
+function portInside(flag: string, service: PlannedService, port: number | undefined): number {
   const declared = (service.settings.ports ?? [])
     .filter((text) => text.endsWith('/tcp'))
     .map((text) => Number.parseInt(text, 10));
   if (declared.includes(port ?? HTTP_PORT)) return port ?? HTTP_PORT;
-  if (port === undefined) return declared.length === 1 ? declared[0]! : HTTP_PORT;
-  return publishedAt(port, service)[0]?.port ?? port;
+  if (declared.length === 0) return port ?? HTTP_PORT;
+  if (port === undefined && declared.length === 1) return declared[0]!;
+
+  const [published] = publishedAt(port ?? HTTP_PORT, service);
+  const why = `\`${service.name}\` does not declare port ${port ?? HTTP_PORT}`;
+  const hint = `Use ${declared.join(' or ')}, or add the port under \`expose\` in the Compose file.`;
+  return published?.port ?? reject(flag, why, hint);
 }
 
 function publishedAt(port: number, service: PlannedService): Pick<Request, 'service' | 'port'>[] {

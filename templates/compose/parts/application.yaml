@@ -64,7 +64,8 @@ workloads:
 
 timeline:
   - name: the application works without a fault
-    never: { event: workload/ended, why: { matches: "^status [2-4]" } }
+    never: # the application rejects a request. Correct it in cluster.yaml
+      { event: workload/ended, why: { matches: "^status [2-4]" } }
     steps:
       - { expect: { measure: users.own-successes, is: at least 10 }, within: 15s }
 

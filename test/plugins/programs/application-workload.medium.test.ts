@@ -98,6 +98,11 @@ test.each([
   expect(metric('acknowledged')).toBeGreaterThan(5 * metric('errors')!);
 });
 
+test('a read that never shows a value is named as the likely cause of the loss', async () => {
+  const blind = { ...SET, operations: { add, read: { ...read, output: 'total' } } };
+  expect((await playShop(blind)).run.result.failure?.hint).toContain('No read has ever');
+});
+
 test('without a model, the clients only read', async () => {
   const { run, metric } = await playShop({ model: 'none', operations: { read } });
   run.expectPassed();

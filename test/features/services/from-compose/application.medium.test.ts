@@ -58,6 +58,7 @@ test.each([
   [['--read', 'GET http://prxy/'], '`proxy`'],
   [['--read', 'GET https://proxy/'], 'without TLS'],
   [['--read', 'GET http://a:b@proxy/'], 'under `headers`'],
+  [['--read', 'api:3001/'], 'Use 3000'],
   [['--read', 'localhost:81/'], 'publishes port 81'],
   [['--read', 'proxy/${{ value }}'], 'cannot use `${{ value }}`'],
   [['--read', 'proxy', '--write', 'POST proxy {"ref": 1}'], 'must send `${{ value }}`'],

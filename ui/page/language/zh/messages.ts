@@ -577,7 +577,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'history-lost-writes': '`{2}` 有 {1} 次已确认的写入丢失',
   'history-unexpected': '`{1}` 的一次读取含有意外的值',
   'history-unexpected-hint':
-    '服务启动时必须为空，错误不能算作应答，且只有永不生效的写入才能算作失败。',
+    '服务启动时必须为空或只含小于 `first-value` 的值，错误不能算作应答，且只有永不生效的写入才能算作失败。',
   'history-duplicated': '`{1}` 的一次读取含有重复的值',
   'history-duplicated-hint': '如果服务只承诺至少一次投递，请在工作负载中设置 `allow: duplicates`。',
   'history-stale': '`{1}` 的一次读取已过时',
@@ -587,6 +587,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'history-order': '`{1}` 的追加操作没有一致的顺序',
   'lost-and-more': '{1} 及另外 {2} 个',
   'at-most-seconds': '不得超过 {1} 秒',
+  'history-nothing-read':
+    '没有任何一次读取返回过值，请先检查写入是否保存了它，以及读取是否会显示它。',
   'history-lost-elsewhere':
     '另一台服务器仍有这些数据，本次运行无法区分永久丢失和复制缓慢。要查明原因，请在时间线内结束所有故障，或调大 `catch-up`。',
   'last-write-at': '最后一次写入于 {1} 秒被确认',
