@@ -8,14 +8,19 @@ import type { FaultState } from '../../timeline/view/fault-state.ts';
 export function withHitCalls(
   steps: readonly StepResult[],
   annotations: readonly Annotation[],
-  { injected }: FaultState,
+  { injected, missedBy }: FaultState,
 ): StepResult[] {
   const byPath = new Map(
     readHitCalls(annotations).map(([id, call]) => [injected.get(id)?.path, call]),
   );
   const faultsByPath = Map.groupBy(injected.values(), ({ path }) => path);
+  const missedByPath = new Map([...missedBy].map(([id, hosts]) => [injected.get(id)?.path, hosts]));
 
-  return steps.map((step) => {
+  return steps.map((planned) => {
+    const missed = missedByPath.get(planned.path);
+    const step = missed
+      ? { ...planned, hit: (planned.hit ?? []).filter((host) => !missed.includes(host)) }
+      : planned;
     if (faultsByPath.get(step.path)?.every(({ times }) => times.beganAt === undefined)) {
       const { hit: _hit, ...unfired } = step;
       return unfired;

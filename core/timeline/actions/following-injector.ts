@@ -52,10 +52,13 @@ export class FollowingInjector extends FaultInjector {
 
   /** Turns to the processes that run now. @param caller the process that has fired the trigger */
   followMembers(caller: Pick<ProcessView, 'host' | 'pid'>): void {
-    const { paused } = this.sources.faultState;
+    const { paused, missedBy } = this.sources.faultState;
     for (const { armedPid, view } of this.followed) {
       const pids = this.processesOn(view.host, view.program).map(({ pid }) => pid);
       const likelyPids = view.host === caller.host ? [armedPid, caller.pid] : [armedPid];
+
+      if (pids.length === 0 && view.host !== caller.host)
+        missedBy.getOrInsert(this.id, []).push(view.host);
 
       const isPausing = paused.drop(pauseKey(view), this.id);
       view.pid = likelyPids.find((pid) => pids.includes(pid)) ?? pids[0] ?? armedPid;

@@ -41,6 +41,8 @@ export class FaultState {
   /** The hosts whose power each fault has cut, and those whose disk it has impaired. */
   readonly powerVictimsOf = new Map<string, string[]>();
   readonly diskVictimsOf = new Map<string, string[]>();
+  /** The hosts whose targeted real member was down when the fault's trigger fired. */
+  readonly missedBy = new Map<string, string[]>();
   /** The faults that wait for their trigger, or have ended without it. */
   private readonly suspended = new Set<string>();
   readonly addresses: Addresses;

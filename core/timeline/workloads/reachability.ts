@@ -22,24 +22,36 @@ export class Reachability {
     this.downtimes = new Downtimes(context);
   }
 
-  /** Whether the server ran throughout the request, and no fault of its link to the client explains the wait. */
-  couldAnswer({ client, server, serverRole, from, to }: SentRequest): boolean {
-    const overlaps = (fromUs = Infinity, toUs = Infinity) => fromUs <= to && toUs >= from;
-    const downtimes = this.downtimes.of(server, [serverRole]);
-    if (downtimes.some(({ fromUs, toUs }) => overlaps(fromUs, toUs))) return false;
+  /**
+   * Whether the server ran and could be reached throughout the second half of the wait. A request that arrives during a
+   * pause of 3 s must still be answered within 10 s. One that a power cut has interrupted gets not even a reset, though.
+   */
+  couldAnswer(request: SentRequest): boolean {
+    const { server, serverRole, from, to } = request;
+    const { powerVictimsOf, linksOf, injected } = this.context.faultState;
+    const timesOf = (fault: string) => injected.get(fault)?.times;
 
-    const { linksOf, injected } = this.context.faultState;
-    const port = this.context.scenario.cluster.programs?.find(
-      ({ name }) => name === serverRole,
-    )?.http;
-    const isOnPath = (rule: LinkRule) =>
-      (joins(rule, client, server) || joins(rule, server, client)) &&
-      (port === undefined || rule.ports.length === 0 || rule.ports.includes(port)) &&
-      canHoldUp(rule, to - from);
-    return ![...linksOf].some(([fault, rules]) => {
-      const { beganAt, endedAt } = injected.get(fault)?.times ?? {};
-      return rules.some(isOnPath) && overlaps(beganAt, endedAt);
-    });
+    const isInterrupted = [...powerVictimsOf].some(
+      ([fault, hosts]) => hosts.includes(server) && (timesOf(fault)?.beganAt ?? -1) >= from,
+    );
+    if (isInterrupted) return false;
+
+    const isLate = (fromUs = Infinity, toUs = Infinity) => fromUs <= to && toUs >= (from + to) / 2;
+    const downtimes = this.downtimes.of(server, [serverRole]);
+    if (downtimes.some(({ fromUs, toUs }) => isLate(fromUs, toUs))) return false;
+
+    return ![...linksOf].some(
+      ([fault, rules]) =>
+        isLate(timesOf(fault)?.beganAt, timesOf(fault)?.endedAt) &&
+        rules.some((rule) => this.isOnPath(rule, request) && canHoldUp(rule, to - from)),
+    );
+  }
+
+  private isOnPath(rule: LinkRule, { client, server, serverRole }: SentRequest): boolean {
+    const { programs = [] } = this.context.scenario.cluster;
+    const port = programs.find(({ name }) => name === serverRole)?.http;
+    const hasPort = port === undefined || rule.ports.length === 0 || rule.ports.includes(port);
+    return hasPort && (joins(rule, client, server) || joins(rule, server, client));
   }
 }
 

@@ -58,7 +58,7 @@ function setUpKnownServices(
   const known = new Map<PlannedService, KnownMembers>();
   for (const kind of unique(services.flatMap((service) => kindOf(service) ?? []))) {
     const ofKind = services.filter((service) => kindOf(service) === kind);
-    const stores = splitIntoStores(ofKind, kind, projectText);
+    const stores = splitIntoStores(ofKind, kind, textOf);
 
     for (const members of stores) {
       const first = members[0]!;
@@ -87,17 +87,32 @@ function setUpKnownServices(
   return known;
 }
 
-/** Services such as `orders-db` and `users-db` are independent, unless a name or a setting suggests replication. */
+/**
+ * Services such as `orders-db` and `users-db` are independent, unless a name or a setting suggests replication. A cache
+ * beside a replicated pair is too, if the replicas name their primary: otherwise it might be that primary.
+ */
 function splitIntoStores(
   services: readonly PlannedService[],
   { replication }: KnownService,
-  projectText: string,
+  textOf: ReadonlyMap<PlannedService, string>,
 ): (readonly PlannedService[])[] {
-  const mayReplicate =
-    !replication ||
-    replication.test(projectText) ||
-    services.some(({ name }) => ROLE_NAME.test(name));
-  return mayReplicate ? [services] : groupBy(services, programName);
+  if (!replication) return [services];
+
+  const settings = [...textOf.values()].filter((text) => replication.test(text));
+  const namedHosts = settings.join('\n').split(/[^\w.-]+/);
+  const isReplica = (service: PlannedService) => replication.test(textOf.get(service)!);
+  const replicated = services.filter(
+    (service) =>
+      isReplica(service) ||
+      ROLE_NAME.test(service.name) ||
+      [service.name, ...service.hosts].some((name) => namedHosts.includes(name)),
+  );
+  if (settings.length + replicated.length === 0) return groupBy(services, programName);
+
+  const isComplete = replicated.some(isReplica) && !replicated.every(isReplica);
+  if (!isComplete) return [services];
+  const others = services.filter((service) => !replicated.includes(service));
+  return [replicated, ...groupBy(others, programName)];
 }
 
 /** Returns `consul-server` for `consul-server2`. */

@@ -103,8 +103,10 @@ function workloadOf(
       if (adapter && 'why' in answer) requireAdapter(sys, adapter);
 
       const outcome = outcomeOf(answer, operation, context);
-      if (outcome.end !== 'acknowledged') ownLogin?.onFailure(answer);
-      return outcome;
+      if (outcome.end === 'acknowledged' || !ownLogin) return outcome;
+
+      ownLogin.onFailure(answer);
+      return { ...outcome, why: ownLogin.withoutSecrets(outcome.why) };
     },
   });
 

@@ -8,11 +8,15 @@ import { type Answer, type Session, send, type Target } from './send.ts';
 /** An application with a form redirects to it. */
 const REJECTIONS = [302, 303, 307, 401, 403];
 const MAX_QUOTED_LENGTH = 200;
+/** A shorter value, such as `ok` or `en`, is no credential. */
+const MIN_SECRET_LENGTH = 8;
 
 type NoAnswer = Extract<Answer, { why: string }>;
 
 export class Login {
   private session: Session | undefined;
+  /** The tokens and the values of the cookies of all sessions so far. */
+  private readonly secrets = new Set<string>();
 
   constructor(
     private readonly sys: System,
@@ -22,8 +26,20 @@ export class Login {
   /** If the login fails, the operation is not sent, and ends with the login's error. */
   async open(target: Target): Promise<Session | NoAnswer> {
     const session = this.session ?? (await this.logIn(target));
-    if (!('why' in session)) this.session = session;
+    if ('why' in session) return session;
+
+    this.session = session;
+    for (const secret of [
+      session.token,
+      ...session.cookies.map((text) => text.replace(/^.*?=/, '')),
+    ])
+      if (secret.length >= MIN_SECRET_LENGTH) this.secrets.add(secret);
     return session;
+  }
+
+  /** A response may echo what it has rejected. */
+  withoutSecrets(text: string): string {
+    return [...this.secrets].reduce((masked, secret) => masked.replaceAll(secret, '***'), text);
   }
 
   onFailure(answer: Answer): void {

@@ -8,12 +8,15 @@ const VALUE_RANGE = 1_000_000;
 /** A whole number, but not the digits after a decimal point. */
 const INTEGER = /(?<!\d\.?)\d+/g;
 
+/** A hash, or a group of a UUID, whose digits could be taken for a value. */
+const HEX_ID = /\b(?=\d*[a-f])[\da-f]{8,}\b/gi;
+
 /** Stands for each element, in a path and in the name of a field. */
 const EACH = '*';
 
 export type FoundValues =
   | { readonly values: readonly number[] }
-  /** The paths of the lists that have values. */
+  /** The paths of the fields that have values. */
   | { readonly rivals: readonly string[] };
 
 /** Follows a path such as `data.value`. In an array, a name that is no index selects that field of each element. */
@@ -43,25 +46,19 @@ export function parseRecords(text: string): unknown {
  * Returns the workload's values in a response, and ignores the rest, such as ids and seed data.
  *
  * They must all be in one list, since nothing tells which of several holds the records: an audit log beside the orders
- * would hide the loss of one. Within that list, a record may have its value twice, as in
- * `{ "ref": 7000001, "url": "/orders/7000001" }`. So one field counts: that with the most distinct values, and of
- * several such fields, that with the fewest repetitions. A record that is stored twice repeats its value in all of them.
+ * would hide the loss of one. A record may have its value in several fields, as in
+ * `{ "ref": 7000001, "url": "/orders/7000001" }`, if those agree. Beside a list, a field such as `latest` is ignored.
  */
 export function findOwnValues(content: unknown, firstValue: number): FoundValues {
-  const fields = [...valuesByField(content, firstValue)].map(([field, values]) => ({
-    values,
-    distinct: new Set(values).size,
-    list: field.includes(EACH) ? field.slice(1, field.indexOf(`.${EACH}`)) : undefined,
-  }));
+  const all = [...valuesByField(content, firstValue)].map(([name, values]) => ({ name, values }));
+  const inLists = all.filter(({ name }) => name.includes(EACH));
+  const fields = inLists.length > 0 ? inLists : all;
 
-  const inLists = fields.filter(({ list }) => list !== undefined);
-  const lists = new Set(inLists.map(({ list }) => list!));
-  if (lists.size > 1) return { rivals: [...lists] };
-
-  const [best] = (lists.size > 0 ? inLists : fields).sort(
-    (a, b) => b.distinct - a.distinct || a.values.length - b.values.length,
+  const signatures = fields.map(
+    ({ name, values }) => `${name.slice(0, name.lastIndexOf(EACH) + 1)} ${values}`,
   );
-  return { values: best?.values ?? [] };
+  if (new Set(signatures).size <= 1) return { values: fields[0]?.values ?? [] };
+  return { rivals: fields.map(({ name }) => name.replaceAll(`.${EACH}`, '').slice(1)) };
 }
 
 /** A field has a name such as `.orders.*.ref`. */
@@ -69,21 +66,32 @@ function valuesByField(content: unknown, firstValue: number): Map<string, number
   const isOwn = (value: number) => value >= firstValue && value < firstValue + VALUE_RANGE;
   const found = new Map<string, number[]>();
   const collect = (text: unknown, field: string) => {
-    for (const value of (String(text).match(INTEGER) ?? []).map(Number).filter(isOwn))
+    const numbers = String(text).replace(HEX_ID, ' ').match(INTEGER) ?? [];
+    const values = numbers.map(Number).filter(isOwn);
+    // A record's text may mention its value twice.
+    for (const value of field.includes(EACH) ? new Set(values) : values)
       found.getOrInsert(field, []).push(value);
   };
 
   const visit = (node: unknown, field: string): void => {
     if (typeof node !== 'object' || node === null) return collect(node, field);
 
-    // The indexes of an array, and keys that are ids, name the same field. The columns of a row do not.
-    const isRow = field.endsWith(EACH);
+    const isList = holdsRecords(node, field);
     for (const [key, child] of Object.entries(node)) {
-      const isId = /\d/.test(key) && (typeof child === 'object' || !isRow);
-      if (isId) collect(key, `${field}.${EACH} (key)`);
-      visit(child, `${field}.${isId ? EACH : key}`);
+      if (isList) collect(key, `${field}.${EACH} (keys)`);
+      visit(child, `${field}.${isList ? EACH : key}`);
     }
   };
   visit(content, '');
   return found;
+}
+
+/** Whether it is an array or an object whose keys are ids, and not one record, such as a row with its columns. */
+function holdsRecords(node: object, field: string): boolean {
+  const entries = Object.entries(node);
+  const isRecord = field.endsWith(EACH) && entries.some(([, child]) => typeof child !== 'object');
+  if (isRecord || Array.isArray(node)) return !isRecord;
+
+  const ids = entries.filter(([key, child]) => /\d/.test(key) && !Array.isArray(child));
+  return 2 * ids.length >= entries.length;
 }

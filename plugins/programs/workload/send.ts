@@ -80,7 +80,8 @@ async function sendRequest(
     const response = await request(sys, `http://${server}:${port}${path}`, options);
     const cookies = response.headers.get('set-cookie')?.match(/^[^;\n]+/gm) ?? [];
     const location = response.status >= 300 && response.headers.get('location');
-    const errors = location ? `redirects to ${location}` : '';
+    // The query of a redirect to a login page has the path that was asked for, which a pattern must not match.
+    const errors = location ? `redirects to ${location.replace(/\?.*/, '')}` : '';
     return { code: response.status, text: response.text(), errors, cookies };
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;

@@ -7,14 +7,14 @@ import { project } from '../node/support.ts';
 /** A session lasts for 3 s. `BUG` applies from the fifth second on. */
 const SHOP = `const { BUG, LOGIN } = process.env;
 const orders = [{ id: 1, ref: 1 }, { id: 2, ref: null }];
-const session = () => String(Math.floor(process.uptime() / 3));
+const session = () => 'secret-' + Math.floor(process.uptime() / 3);
 require('http').createServer(({ method, url, headers }, response) => {
   const answer = (status, body, more) => response.writeHead(status, more).end(JSON.stringify(body));
   const bug = process.uptime() > 5 && BUG;
   if (url === '/token') return answer(200, { data: { token: session() } });
   if (url === '/form') return answer(303, {}, { Location: '/home', 'Set-Cookie': ['a=' + session() + '; Path=/', 'b=2'] });
-  if (LOGIN === 'token' && headers.authorization !== 'Bearer ' + session()) return answer(401, {});
-  if (LOGIN === 'form' && headers.cookie !== 'a=' + session() + '; b=2') return answer(302, {}, { Location: '/token' });
+  if (LOGIN === 'token' && headers.authorization !== 'Bearer ' + session()) return answer(401, headers);
+  if (LOGIN === 'form' && headers.cookie !== 'a=' + session() + '; b=2') return answer(302, {}, { Location: '/token?next=/orders' });
 
   if (method === 'GET') return answer(200, { total: orders.length, orders });
   if (bug === 'hangs') return;
@@ -36,7 +36,7 @@ async function playShop(workload: object, env = {}, fault?: object) {
     hosts: { s1: { roles: 'Shop' }, other: {}, c1: {} },
   };
   const workloads = { users: { workload: 'node/clients', host: 'c1', every: '300ms' } };
-  const timeline = [{ wait: '3s' }, ...(fault ? [{ ...fault, for: '5s' }] : []), { wait: '10s' }];
+  const timeline = [{ wait: '3s' }, ...(fault ? [{ for: '5s', ...fault }] : []), { wait: '10s' }];
   const run = await play(
     { cluster, workloads, timeline },
     { folder: project({ 'shop.js': SHOP }) },
@@ -76,6 +76,7 @@ test.each([
 });
 
 test.each([
+  { fault: 'pause', process: 'Shop', at: '4600ms', for: '800ms' },
   { fault: 'partition', between: ['s1', 'other'] },
   { fault: 'partition', between: ['s1', 'c1'], ports: [22] },
   { fault: 'delay', between: ['s1', 'c1'], by: '1ms' },
@@ -92,10 +93,20 @@ test.each([
   ],
   ['form', { http: 'POST /form' }, undefined],
 ])('logs in by %s, and again when the session has expired', async (LOGIN, login, headers) => {
-  const operations = { add: { ...add, headers }, read: { ...read, headers } };
+  const ok = [201, { code: 302, text: '/orders' }];
+  const operations = { add: { ...add, headers, ok }, read: { ...read, headers } };
   const { run, metric } = await playShop({ ...SET, login, operations }, { LOGIN });
   run.expectPassed();
   expect(metric('acknowledged')).toBeGreaterThan(5 * metric('errors')!);
+});
+
+test('a rejection does not reveal the token', async () => {
+  const headers = { Authorization: 'Basic ${{ login }}' };
+  const login = { http: 'POST /token', output: 'data.token' };
+  const operations = { add: { ...add, headers }, read: { ...read, headers } };
+  const { run } = await playShop({ ...SET, login, operations }, { LOGIN: 'token' });
+  expect(JSON.stringify(run.result.failure)).toContain('Basic ***');
+  expect(JSON.stringify(run.result.failure)).not.toContain('secret-');
 });
 
 test('a read that never shows a value is named as the likely cause of the loss', async () => {

@@ -22,11 +22,13 @@ const SHAPES: Record<string, (values: number[]) => unknown> = {
   strings: (values) => ({ data: values.map((value) => `order-${value}`) }),
   records: (values) => ({ latest: values.at(-1), page: { items: values.map(recordOf) } }),
   'records by id': (values) =>
-    Object.fromEntries(values.map((value, at) => [`id-${at}`, recordOf(value, at)])),
+    Object.fromEntries(
+      values.map((value, at) => [at === 3 ? 'no-digit' : `id-${at}`, recordOf(value, at)]),
+    ),
   rows: (values) => values.map((value, at) => [at, value, 'open']),
   'rows with the value twice': (values) => values.map((value) => [value, `/orders/${value}`]),
   lines: (values) => parseRecords(values.map((ref) => `${JSON.stringify({ ref })}\r\n`).join('')),
-  html: (values) => values.map((value) => `<li>${value}</li>`).join(''),
+  html: (values) => values.map((value) => `<li id="a7000009-7000009f">${value}</li>`).join(''),
 };
 
 test.each(Object.keys(SHAPES))('%s yield each stored value, as often as it is stored', (shape) => {
@@ -44,10 +46,21 @@ test('values may be keys', () => {
 
 test('two lists with values need an `output`, even while they agree', () => {
   const response = { orders: [{ ref: FIRST }], data: { audit: [`received ${FIRST}`] } };
-  expect(findOwnValues(response, FIRST)).toEqual({ rivals: ['orders', 'data.audit'] });
+  expect(findOwnValues(response, FIRST)).toEqual({ rivals: ['orders.ref', 'data.audit'] });
 
   const split = { pending: [{ ref: FIRST }], shipped: [{ ref: FIRST + 1 }] };
   expect(findOwnValues(fieldAt(split, '*'), FIRST)).toEqual({ values: [FIRST, FIRST + 1] });
+});
+
+test.each(
+  [
+    { customers: [{ orders: [FIRST], history: [FIRST] }] },
+    [{ orders: [{ ref: FIRST }], history: [{ ref: FIRST }] }],
+    [{ ref: FIRST }, { what: `created ${FIRST}` }, { what: `created ${FIRST + 1}` }],
+    [{ ref: FIRST }, { ref: FIRST }, { what: `created ${FIRST}` }],
+  ].map((response) => [response]),
+)('nothing is chosen among the fields of %j', (response) => {
+  expect(findOwnValues(response, FIRST)).toHaveProperty('rivals');
 });
 
 test('truncated JSON is no result', () => {

@@ -162,3 +162,19 @@ describe.skipIf(lacksDisks)('a trigger waits for the next start', () => {
     (await run(RECOVERS, timeline)).expectPassed();
   });
 });
+
+test.skipIf(lacksDisks)(
+  'a member that is down when the trigger fires is not reported as hit',
+  async () => {
+    const timeline = [
+      { fault: 'pause', process: 'each Member', after: { call: 'write', path: 'a' } },
+      { ...KILL, host: 's2' },
+      { expect: { process: 'Member', host: 's2', is: 'gone' }, within: '1m' },
+      GO,
+      { expect: { process: 'Member', host: 's1', is: 'paused' }, within: '1m' },
+    ];
+    const cluster = { hosts: { 's[1:2]': { roles: 'Member' } } };
+    const { result } = await run(memberThat('echo >a'), timeline, { cluster });
+    expect(result.steps.find(({ verb }) => verb === 'fault')!.hit).toEqual(['s1']);
+  },
+);

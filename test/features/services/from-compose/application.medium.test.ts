@@ -102,3 +102,13 @@ test('stores of different kinds stay apart, whatever their names and neighbours'
   const { stdout } = await init({ db1: SHOP.db, pg: SHOP.db, db2: mysql, blog: mysql, kafka });
   expect(stdout.match(/wrote +t.writes-/g)).toHaveLength(4);
 });
+
+test('a cache is no member of a replicated Redis', async () => {
+  const { stdout } = await init({
+    main: { image: 'redis' },
+    copy: { image: 'redis', command: '--replicaof main 6379' },
+    cache: { image: 'redis', command: '--save ""' },
+  });
+  expect(stdout).toContain('on main, copy  (redis, leader check, workload)');
+  expect(stdout).toContain('on cache  (redis, leader check)');
+});
