@@ -7,7 +7,7 @@ import { isRealRun, outcomeMark } from '../outcome.ts';
 import { sanitizeLine } from '../text/clean.ts';
 import type { Style } from '../text/style.ts';
 import { formatTable } from '../text/width.ts';
-import type { MatrixTable } from './matrix.ts';
+import { type MatrixTable, MONITORS } from './matrix.ts';
 
 export function isGrid({ variables, rows }: MatrixTable): boolean {
   return variables.length === 2 && rows.every(({ run, seeds }) => seeds === 1 && isRealRun(run));
@@ -47,11 +47,14 @@ export function formatMatrixGrid({ title, variables, rows }: MatrixTable, style:
 
 /** Prefers the name of the step or group that has the failed check, since the user has said there what it means. */
 function describeFailure({ failure, steps }: ScenarioResult): string {
-  const { at, message, actual } = failure!;
+  const { at, kind, message, actual } = failure!;
+  const seen = actual?.split('\n')[0];
+  if (seen !== undefined && MONITORS.includes(kind)) return seen;
+
   const named = steps.filter(({ name, passed, setup }) => name && !passed && !setup);
   const above = named.filter(({ file, line }) => file === at.file && line <= at.line);
   const owner = maxBy(above, ({ line }) => line) ?? named.at(-1);
 
-  if (!owner || actual === undefined) return message;
-  return `expected "${owner.name}", but ${actual.split('\n')[0]}`;
+  if (!owner || seen === undefined) return message;
+  return `expected "${owner.name}", but ${seen}`;
 }

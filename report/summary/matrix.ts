@@ -32,7 +32,7 @@ export const DETAIL_MEASURES = [
 /** A metric in `DETAIL_MEASURES` gets a column only if two cells differ by this factor. */
 const MIN_SPREAD = 1.25;
 const FAILURES_AFTER_RUN = ['over-seeds', 'sometimes', 'strict'];
-const MONITORS = ['always', 'never', 'whenever'];
+export const MONITORS = ['always', 'never', 'whenever'];
 /** The path of the steps of `eventually`. */
 const FINAL_PATH = 'end';
 

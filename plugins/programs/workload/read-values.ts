@@ -8,8 +8,8 @@ const VALUE_RANGE = 1_000_000;
 /** A whole number, but not the digits after a decimal point. */
 const INTEGER = /(?<!\d\.?)\d+/g;
 
-/** A hash, or a group of a UUID, whose digits could be taken for a value. */
-const HEX_ID = /\b(?=\d*[a-f])[\da-f]{8,}\b/gi;
+/** A UUID or a hash, whose digits could be taken for a value. */
+const HEX_ID = /\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?=\d*[a-f])[\da-f]{8,}\b/gi;
 
 /** Stands for each element, in a path and in the name of a field. */
 const EACH = '*';

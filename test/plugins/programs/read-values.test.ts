@@ -12,6 +12,7 @@ const FIRST = 7_000_001;
 
 const recordOf = (ref: number, id: number) => ({
   id,
+  uuid: '07000009-0000-4000-8000-000007000008',
   ref,
   title: `order ${ref}, or ${ref} again`,
   created: `2026-01-01T10:00:00.${FIRST + id}Z`,

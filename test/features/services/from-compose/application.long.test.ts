@@ -27,7 +27,7 @@ test.skipIf(cannotRun)(
     const { code, stdout } = await run.ended;
 
     expect(stdout).toMatch(/service +long pause +power cut\n +db +✗\n +api +✓\n/);
-    expect(stdout).toMatch(/✗ db, long pause: .*answer/);
+    expect(stdout).toMatch(/✗ db, long pause: users.timed-out is/);
     expect(stdout).not.toContain('check/real-disk');
     expect(code).toBe(1);
   },
