@@ -3,18 +3,10 @@
 name: ${{ matrix.service }}, ${{ matrix.fault.name }}
 cluster: ./cluster.yaml
 params:
-  limit:
-    {
-      type: duration,
-      default: 10s,
-      about: "how long a request may wait for its answer, if only an error",
-    }
-  recovery:
-    {
-      type: duration,
-      default: 30s,
-      about: how soon requests must succeed once all members are ready,
-    }
+  # How long a request may wait for its answer, if only an error.
+  limit: { type: duration, default: 10s }
+  # How soon requests must succeed once all members are ready.
+  recovery: { type: duration, default: 30s }
 
 matrix:
   # The dependencies, and then the application. One host stands for its replicas. Add the services that come later.
