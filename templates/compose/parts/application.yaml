@@ -81,4 +81,7 @@ timeline:
         for: 2s
 
 # The last requests end after the timeline. The count is final then, so it needs no watch.
-eventually: { name: the last requests get an answer, expect: { measure: users.timed-out, is: 0 }, for: 1ms }
+eventually:
+  name: the last requests get an answer
+  expect: { measure: users.timed-out, is: 0 }
+  for: 1ms
