@@ -228,6 +228,8 @@ export interface MemberResult {
   readonly exit?: { readonly code: number; readonly signal: string };
   /** Its last lines, oldest first. */
   readonly output: readonly string[];
+  /** Its first new error or warning after the latest fault, or else its first unusual line. */
+  readonly complaint?: string;
 }
 
 export interface RealRunResult {

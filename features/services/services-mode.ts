@@ -106,6 +106,7 @@ export function servicesMode(
       return compact([
         onNotice && new ProgressNotices(timelineRun, onNotice),
         new PendingExits(timelineRun, resources),
+        members,
         exits,
         ...stallObservers,
         outsideData,

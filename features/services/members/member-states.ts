@@ -5,7 +5,9 @@ import type { MemberResult } from '../../../core/result/result.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { RecordOf, TraceRecord } from '../../../core/simulator/kernel/trace.ts';
+import type { RunObserver } from '../../../core/timeline/observer.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
+import { Complaints } from './complaints.ts';
 
 const KEPT_LINES = 10;
 const MAX_LINE_LENGTH = 1_000;
@@ -13,17 +15,26 @@ const MAX_LINE_LENGTH = 1_000;
 type Evidence = NonNullable<MemberResult['evidence']>;
 type Update = (data: TraceRecord['data'], member: MemberResult) => Partial<MemberResult>;
 
-export class MemberStates {
+export class MemberStates implements RunObserver {
   /** When a member last started. */
   lastStartUs = 0;
   /** By lane and pid. */
   private readonly members = new Map<string, MemberResult>();
+  /** By role and host, since a restarted member repeats the lines of its first start. */
+  private readonly complaints = new Map<string, Complaints>();
+  private isInSetup = true;
 
   get results(): MemberResult[] {
-    const nameOf = ({ role, host }: MemberResult) => `${role} ${host}`;
-    return [...this.members.values()].sort((a, b) =>
-      nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }),
-    );
+    return [...this.members.values()]
+      .sort((a, b) => nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }))
+      .map((member) => {
+        const complaint = this.complaints.get(nameOf(member))?.line;
+        return complaint === undefined ? member : { ...member, complaint };
+      });
+  }
+
+  afterSetup(): void {
+    this.isInSetup = false;
   }
 
   /** Whether the event is that of a member, as opposed to a client. */
@@ -40,13 +51,16 @@ export class MemberStates {
       });
 
     timelineRun.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, timelineRun));
-    updateOn('node/printed', ({ text }, { output }) =>
-      text === ''
-        ? {}
-        : {
-            output: [...output.slice(1 - KEPT_LINES), withoutMiddle(String(text), MAX_LINE_LENGTH)],
-          },
-    );
+    updateOn('node/printed', ({ text }, member) => {
+      if (text === '') return {};
+
+      const line = withoutMiddle(String(text), MAX_LINE_LENGTH);
+      const faultCount = this.isInSetup ? undefined : timelineRun.faultState.injected.size;
+      this.complaints
+        .getOrInsertComputed(nameOf(member), () => new Complaints())
+        .read(line, faultCount);
+      return { output: [...member.output.slice(1 - KEPT_LINES), line] };
+    });
     updateOn('node/polled', ({ outcome, text }) => ({
       evidence: { source: outcome, text } as Evidence,
     }));
@@ -92,6 +106,10 @@ export class MemberStates {
       output: [],
     });
   }
+}
+
+function nameOf({ role, host }: MemberResult): string {
+  return `${role} ${host}`;
 }
 
 export function processOf({ lane, pid }: TraceRecord): string {

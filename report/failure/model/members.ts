@@ -19,7 +19,15 @@ export function memberFacts(members: readonly MemberResult[]): ReportFact[] {
     const isDetail = position >= MAX_SHOWN_MEMBERS;
     const output = outputFact(member, isDetail);
     const whole = output && { ...output, gist: undefined, isDetail: false, isWhole: true };
-    return compact([stateFact(member, isDetail), member === firstCrashed ? whole : output]);
+    if (member !== firstCrashed)
+      return compact([stateFact(member, isDetail), complaintFact(member, isDetail), output]);
+
+    const isInOutput = member.output.some((line) => line.includes(member.complaint ?? ''));
+    return compact([
+      stateFact(member, isDetail),
+      !isInOutput && complaintFact(member, false),
+      whole,
+    ]);
   });
 }
 
@@ -40,6 +48,15 @@ function stateFact(member: MemberResult, isDetail: boolean): ReportFact {
   };
 }
 
+/** It takes the place of the last line, which is usually routine. */
+function complaintFact(member: MemberResult, isDetail: boolean): ReportFact | undefined {
+  const { host, role, complaint } = member;
+  if (complaint === undefined) return undefined;
+
+  const head = msg`[report-printed] ${roleOn(role, [host])} printed`;
+  return { kind: 'error', isDetail, text: concat`${head}: ${complaint.trim()}` };
+}
+
 function outputFact(member: MemberResult, isDetail: boolean): ReportFact | undefined {
   const { host, role, output } = member;
   const lastLine = output.at(-1)?.trim();
@@ -48,7 +65,7 @@ function outputFact(member: MemberResult, isDetail: boolean): ReportFact | undef
   const head = msg`[report-printed] ${roleOn(role, [host])} printed`;
   return {
     kind: 'member',
-    isDetail: isDetail || lastLine === quotedEvidence(member),
+    isDetail: isDetail || lastLine === quotedEvidence(member) || member.complaint !== undefined,
     text: concat`${head}:\n${output.join('\n')}`,
     gist: withLogLine(head, lastLine),
   };

@@ -59,6 +59,18 @@ test.each([
   expect(stdout).toContain(` ${state}\n             Member on s1 printed: last words\n`);
 });
 
+test("a failure quotes a restarted member's new error, and not its last line", async () => {
+  const onRestart = 'mkdir ${{ data }}/used 2>/dev/null || echo [ERR] bad checksum';
+  const member = { ...IDLE, command: `${onRestart}; echo is up; echo last words; sleep 600` };
+  const timeline = [
+    { fault: 'restart', process: 'Member' },
+    { expect: { count: 'up Member', is: 1 }, within: '1m' },
+    { host: 's1', run: 'false' },
+  ];
+  const { stdout } = await runMember(member, timeline, []);
+  expect(stdout).toContain('Member on s1 printed: [ERR] bad checksum');
+});
+
 test('a failure lists only the latest process of each member', async () => {
   const timeline = [
     { fault: 'restart', process: 'each Member' },
