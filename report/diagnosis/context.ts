@@ -65,7 +65,10 @@ export async function readFailureContext(
     explainer,
     atMs,
     conditions,
-    addressMismatches: await findAddressMismatches(coordinator.inspectHost, hostRecords),
+    addressMismatches: await findAddressMismatches(coordinator.inspectHost, {
+      ...hostRecords,
+      failedLine: failedStep?.commands.at(-1)?.text,
+    }),
     drift: await findDrift(coordinator.inspectHost, hostRecords),
     timers,
     runningTimeouts: timers.filter((timer) => awaitsSilencedPeer(timer, traceIndex)),

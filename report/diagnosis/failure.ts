@@ -22,6 +22,7 @@ import { findCauses } from './causes/causes.ts';
 import { isOfWorkload } from './causes/diagnose.ts';
 import { describeLosses } from './causes/lost-daemons.ts';
 import { findCheckEvents, otherFailuresWithEvents } from './check/check-events.ts';
+import { eventsOfLoss, firstLostWrite } from './check/loss-events.ts';
 import { type FailureContext, readFailureContext } from './context.ts';
 import { unexpectedFailures } from './errors/failed-commands.ts';
 import { type LogEvidence, readLogEvidence } from './errors/log-evidence.ts';
@@ -114,9 +115,10 @@ function checkFields(context: FailureContext) {
 }
 
 function checkEventFields(context: FailureContext): Pick<Failure, 'checkEvents' | 'lossEvents'> {
-  const events = findCheckEvents(context);
-  const isLoss = context.draft.lostWrites !== undefined;
-  return { checkEvents: isLoss ? [] : events, lossEvents: isLoss ? events : [] };
+  const write = firstLostWrite(context);
+  return write
+    ? { checkEvents: [], lossEvents: eventsOfLoss(write, context.explainer) }
+    : { checkEvents: findCheckEvents(context), lossEvents: [] };
 }
 
 /** The events that made the check fail together. A single one is left to the chain of causes. */

@@ -187,7 +187,7 @@ export interface Operation {
   unknown(why: string, isTimeout?: boolean): void;
   /**
    * Attributes this operation to the `lost` metric or to a custom metric, so that failure reports can show the
-   * operation. Call this before `verified` or `measure`. It does not change the metric's value.
+   * operation and, for `lost`, the events whose `value` is its last word. Call this before `verified` or `measure`. It does not change the metric's value.
    */
   countsAs(measure: string): void;
 }

@@ -12,6 +12,7 @@ import {
   type Verdict,
 } from '../../../core/plugin/index.ts';
 import { doubtOf, msg, render, type Text, term } from '../../../core/plugin/internal.ts';
+import { briefList } from '../../hadoop-common/api.ts';
 import { APPLICATION_STATES, FINAL_STATUSES, usualStatus } from '../records/application.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
 import { type EventOf, traceIn } from '../trace.ts';
@@ -89,8 +90,15 @@ export const application = defineExpectation({
       return render({ holds: false, saw, isSetback: true, evidence: [manager.changed] });
     }
 
-    const saw = msg`[no-application] no application \`${wanted}\``;
-    return render({ holds: false, saw, absent: saw });
+    const absent = msg`[no-application] no application \`${wanted}\``;
+    const names = new Set(
+      traceIn(world)
+        .eventsOfRun(CHANGED)
+        .map(({ data }) => `\`${data.name}\``),
+    );
+    const saw =
+      names.size > 0 ? msg`[other-applications] ${absent}, only ${briefList([...names])}` : absent;
+    return render({ holds: false, saw, absent });
   },
 });
 

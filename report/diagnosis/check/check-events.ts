@@ -11,16 +11,13 @@ import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { hexId } from '../../../core/stdlib/java/index.ts';
 import type { FailureContext } from '../context.ts';
 import type { Explainer } from '../events/explainer.ts';
-import { eventsOfLoss } from './loss-events.ts';
 
+/** Finds the events that a failed check is about: the one that it has counted last, or those of a lost value. */
 /** A longer value is left out rather than cut, since the mask would not recognize a part of a secret. */
 const MAX_VALUE_LENGTH = 120;
 
 export function findCheckEvents({ draft, evidence, explainer }: FailureContext): CauseLink[] {
-  const { countedKinds = [], lostWrites } = draft;
-  if (lostWrites?.[0]) return eventsOfLoss(lostWrites[0], explainer);
-
-  return lastOfEachKind(countedKinds, evidence, explainer);
+  return lastOfEachKind(draft.countedKinds ?? [], evidence, explainer);
 }
 
 export function otherFailuresWithEvents({

@@ -5,7 +5,9 @@ import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import type { LostWriteDraft } from '../../../core/timeline/failure-draft.ts';
+import { WORKLOAD_KIND } from '../../../core/timeline/workloads/operations.ts';
 import { withoutNumbers } from '../../../core/trace/calls/fold.ts';
+import type { FailureContext } from '../context.ts';
 import type { Explainer } from '../events/explainer.ts';
 import { countRepeats } from '../events/repeats.ts';
 
@@ -19,6 +21,32 @@ export const VALUE_FIELDS = ['value', 'values'];
 interface LinkedEvent {
   readonly record: TraceRecord;
   readonly link: CauseLink;
+}
+
+/** A workload without a model names the operation with `countsAs`. Its last word is the value, as in `submit j19`. */
+export function firstLostWrite({
+  draft,
+  evidence,
+  explainer,
+}: FailureContext): LostWriteDraft | undefined {
+  if (draft.lostWrites) return draft.lostWrites[0];
+  // A check of the event itself shows that event.
+  if (draft.countedKinds?.length) return undefined;
+
+  const { traceIndex } = explainer;
+  const verified = evidence.find(({ kind }) => kind === WORKLOAD_KIND.verified);
+  const end = verified && traceIndex.countedBy(verified);
+  const begin = end && traceIndex.beginOf(end);
+  if (!begin) return undefined;
+
+  const value = String(begin.data.what).split(' ').at(-1);
+  return {
+    value,
+    startUs: begin.time,
+    endUs: end.time,
+    server: undefined,
+    missedUs: verified.time,
+  };
 }
 
 /**
@@ -97,5 +125,5 @@ function fold(alike: readonly LinkedEvent[], { startUs }: LostWriteDraft): Linke
 /** Values are small numbers, so `term: 7` need not be about the value 7. */
 function hasValue({ data, time }: TraceRecord, { value, startUs }: LostWriteDraft): boolean {
   const items: unknown[] = VALUE_FIELDS.flatMap((name) => data[name] ?? []);
-  return time >= startUs && items.some((item) => item === value || item === String(value));
+  return time >= startUs && items.some((item) => String(item) === String(value));
 }

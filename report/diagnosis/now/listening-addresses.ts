@@ -3,12 +3,14 @@
  *
  * Only the present counts: the socket is still open, the refusal came after it was opened, and it has accepted nothing
  * from that host since. A refusal at another port counts only if the role's `port` gives that port for the initial
- * configuration or for the client's, or if a step has put it into the client's address of the daemon. So a standby that
- * keeps a port closed on purpose is not reported.
+ * configuration or for the client's, or if a step has put it into the client's address of the daemon, or into the failed
+ * command of that daemon's system. So a standby that keeps a port closed on purpose is not reported.
  */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { findNamed, type HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import { leadingStates } from '../../../core/plugin/declarations/service.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { AddressMismatch } from '../../../core/result/failure-facts.ts';
 import type {
   ListenerRecord,
@@ -23,9 +25,14 @@ import type { SymptomSources } from '../causes/symptoms.ts';
 
 const HOST_AND_PORT = /(?<![\w.-])([\w.-]+):(\d+)/g;
 
+interface MismatchSources extends SymptomSources {
+  /** The command line whose failure is being explained. */
+  readonly failedLine: string | undefined;
+}
+
 export async function findAddressMismatches(
   inspect: HostInspector,
-  sources: SymptomSources,
+  sources: MismatchSources,
 ): Promise<AddressMismatch[]> {
   const mismatches: AddressMismatch[] = [];
 
@@ -44,7 +51,7 @@ function mismatchesOf(
   listener: ListenerRecord,
   refusals: readonly Refusal[],
   server: HostPlan,
-  sources: SymptomSources,
+  sources: MismatchSources,
 ): AddressMismatch[] {
   const { hosts } = sources.traceIndex.sources.cluster;
   const lastAcceptedUs = new Map(listener.lastAccepted);
@@ -67,7 +74,7 @@ function isMeantFor(
   refusal: Refusal,
   listener: ListenerRecord,
   server: HostPlan,
-  { traceIndex, changes }: SymptomSources,
+  { traceIndex, changes, failedLine = '' }: MismatchSources,
 ): boolean {
   if (refusal.port === listener.port) return true;
 
@@ -85,6 +92,9 @@ function isMeantFor(
 
   if (portIn(editedConf(server, changes)) !== listener.port) return false;
 
+  const isTyped = portNamedIn(failedLine, server) === refusal.port;
+  if (isTyped && isAskedBy(failedLine, listener.program, registry)) return true;
+
   const clientConf = editedConf(client, changes);
   if ([server.conf, clientConf].some((conf) => portIn(conf) === refusal.port)) return true;
 
@@ -95,6 +105,13 @@ function isMeantFor(
         portNamedIn(clientConf[file]?.keys[key] ?? '', server) === refusal.port,
     ),
   );
+}
+
+/** A system's commands ask its masters. */
+function isAskedBy(line: string, role: string, { roles, commands }: Registry): boolean {
+  const { plugin, definition } = roles.get(role)!;
+  const isOfSystem = line.split(/\s+/).some((word) => commands.get(word)?.plugin === plugin);
+  return isOfSystem && leadingStates(definition).length > 0;
 }
 
 /** The port that a value such as `hdfs://m1:8020/hbase` gives for this host. */

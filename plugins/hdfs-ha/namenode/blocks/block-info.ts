@@ -249,6 +249,12 @@ export class DatanodeDescriptor {
     return this.adminState === 'Entering maintenance' || this.adminState === 'In maintenance';
   }
 
+  /** Whether each of its storages has sent a block report. */
+  get hasReported(): boolean {
+    const { storages } = this;
+    return storages.size > 0 && storages.values().every(({ reports }) => reports > 0);
+  }
+
   /** Whether the node is waiting to be decommissioned or to enter maintenance. */
   get isLeaving(): boolean {
     return (

@@ -150,11 +150,9 @@ export class DatanodeAdmin {
   }
 
   /** A node must have reported its blocks. A dead one waits until no block of the cluster lacks a replica. */
-  private checkHealth({ adminState, alive, name, storages }: DatanodeDescriptor): boolean {
+  private checkHealth({ adminState, alive, name, hasReported }: DatanodeDescriptor): boolean {
     const { needed, pending } = this.blocks.redundancy;
     const { log } = this.blocks.host;
-    const hasReported =
-      storages.size > 0 && [...storages.values()].every(({ reports }) => reports > 0);
     if (!hasReported) log.info(BLOCK_MANAGER, `Node ${name} hasn't sent its first block report.`);
     if (!hasReported || alive) return hasReported;
 

@@ -55,6 +55,12 @@ export function leavingNodes(ns: Namesystem): Condition[] {
       ? msg`[hdfs-entering-maintenance] is preparing ${briefList(hosts)} for maintenance`
       : msg`[hdfs-decommissioning] is decommissioning ${briefList(hosts)}`;
 
+    const silent = hostsOf(nodes.filter(({ hasReported }) => !hasReported));
+    if (silent.length > 0) {
+      const message = msg`[hdfs-leaving-unreported] ${doing}, and waits for the first block report of ${briefList(silent)}`;
+      return { message, facts: { hosts } };
+    }
+
     const blockers = nodes.flatMap((node) => admin.blockersOf(node)).filter(({ file }) => file);
     if (!blockers[0]) {
       const message = msg`[hdfs-leaving-check] ${doing}, and checks the progress every ${briefDuration(ns.settings.adminIntervalMs)}`;
