@@ -161,7 +161,7 @@ export const OTHER_DECLARATIONS: Readonly<Record<string, readonly string[]>> = {
     'serve --trust-store',
     'rehearse --plan',
   ],
-  'name no file': ['assess --no-cache', 'ui --homework'],
+  'name no file': ['assess --no-cache', 'ui --homework', 'init --read'],
   'exist to edit the file': ['run --update', 'conf --force', 'compare --save'],
   'share `createLogDirectory` with `run`': ['compare --keep-logs', 'serve --keep-logs'],
 };
