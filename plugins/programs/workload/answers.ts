@@ -103,8 +103,8 @@ function acknowledged(output: unknown, reading: Reading): Outcome {
   if (firstValue !== undefined) {
     const found = findOwnValues(output, firstValue);
     if ('values' in found) return { end: 'acknowledged', output: found.values };
-    const fields = found.rivals.join(' and ');
-    const advice = `the values are in ${fields}, so name one of them in the read's \`output\``;
+    const fields = found.rivals.join(' or ');
+    const advice = `the records may be in ${fields}, so name one of them in the read's \`output\``;
     return { end: 'unknown', why: `${reading.status}, but ${advice}` };
   }
 

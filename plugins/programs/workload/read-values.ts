@@ -16,7 +16,7 @@ const EACH = '*';
 
 export type FoundValues =
   | { readonly values: readonly number[] }
-  /** The paths of the fields that have values. */
+  /** The paths at which the values may be. */
   | { readonly rivals: readonly string[] };
 
 /** Follows a path such as `data.value`. In an array, a name that is no index selects that field of each element. */
@@ -45,45 +45,58 @@ export function parseRecords(text: string): unknown {
 /**
  * Returns the workload's values in a response, and ignores the rest, such as ids and seed data.
  *
- * They must all be in one list, since nothing tells which of several holds the records: an audit log beside the orders
+ * The response must have only one list, since nothing tells which of several holds the records: an audit log beside the orders
  * would hide the loss of one. A record may have its value in several fields, as in
  * `{ "ref": 7000001, "url": "/orders/7000001" }`, if those agree. Beside a list, a field such as `latest` is ignored.
  */
 export function findOwnValues(content: unknown, firstValue: number): FoundValues {
-  const all = [...valuesByField(content, firstValue)].map(([name, values]) => ({ name, values }));
+  const { valuesByField, lists } = scan(content, firstValue);
+  const all = [...valuesByField].map(([name, values]) => ({ name, values }));
   const inLists = all.filter(({ name }) => name.includes(EACH));
   const fields = inLists.length > 0 ? inLists : all;
+  if (!fields[0]) return { values: [] };
 
-  const signatures = fields.map(
-    ({ name, values }) => `${name.slice(0, name.lastIndexOf(EACH) + 1)} ${values}`,
-  );
-  if (new Set(signatures).size <= 1) return { values: fields[0]?.values ?? [] };
-  return { rivals: fields.map(({ name }) => name.replaceAll(`.${EACH}`, '').slice(1)) };
+  const listOf = (field: string) => field.slice(0, field.lastIndexOf(EACH) + 1);
+  const doAgree = new Set(fields.map(({ name, values }) => `${listOf(name)} ${values}`)).size === 1;
+  if (!doAgree) return { rivals: fields.map(({ name }) => pathOf(name)) };
+
+  // A list without any value may be the one that has lost them all.
+  const { name, values } = fields[0];
+  const isNested = (list: string) => name.startsWith(list) || list.startsWith(listOf(name) || name);
+  const others = [...lists].filter((list) => !isNested(list));
+  return others.length === 0 ? { values } : { rivals: [name, ...others].map(pathOf) };
 }
 
-/** A field has a name such as `.orders.*.ref`. */
-function valuesByField(content: unknown, firstValue: number): Map<string, number[]> {
+/** Returns `orders.ref` for `.orders.*.ref`. */
+function pathOf(field: string): string {
+  return field.replaceAll(`.${EACH}`, '').slice(1);
+}
+
+/** A field has a name such as `.orders.*.ref`, and a list one such as `.orders.*`. */
+function scan(content: unknown, firstValue: number) {
   const isOwn = (value: number) => value >= firstValue && value < firstValue + VALUE_RANGE;
-  const found = new Map<string, number[]>();
+  const valuesByField = new Map<string, number[]>();
+  const lists = new Set<string>();
   const collect = (text: unknown, field: string) => {
     const numbers = String(text).replace(HEX_ID, ' ').match(INTEGER) ?? [];
     const values = numbers.map(Number).filter(isOwn);
     // A record's text may mention its value twice.
     for (const value of field.includes(EACH) ? new Set(values) : values)
-      found.getOrInsert(field, []).push(value);
+      valuesByField.getOrInsert(field, []).push(value);
   };
 
   const visit = (node: unknown, field: string): void => {
     if (typeof node !== 'object' || node === null) return collect(node, field);
 
     const isList = holdsRecords(node, field);
+    if (isList) lists.add(`${field}.${EACH}`);
     for (const [key, child] of Object.entries(node)) {
       if (isList) collect(key, `${field}.${EACH} (keys)`);
       visit(child, `${field}.${isList ? EACH : key}`);
     }
   };
   visit(content, '');
-  return found;
+  return { valuesByField, lists };
 }
 
 /** Whether it is an array or an object whose keys are ids, and not one record, such as a row with its columns. */

@@ -64,6 +64,20 @@ test.each(
   expect(findOwnValues(response, FIRST)).toHaveProperty('rivals');
 });
 
+test.each([[[]], [[{ ref: 1 }]], [{}]])(
+  'the list %j may be the one that has lost all values',
+  (orders) => {
+    expect(findOwnValues({ orders, history: [FIRST] }, FIRST)).toEqual({
+      rivals: ['history', 'orders'],
+    });
+    expect(findOwnValues([{ orders, history: [FIRST] }], FIRST)).toHaveProperty('rivals');
+  },
+);
+
+test('a list within a record is no rival', () => {
+  expect(findOwnValues({ orders: [{ ref: FIRST, tags: [] }] }, FIRST)).toEqual({ values: [FIRST] });
+});
+
 test('truncated JSON is no result', () => {
   expect(parseRecords(`{"ref": ${FIRST}}\n{"ref": 70`)).toBeUndefined();
 });
