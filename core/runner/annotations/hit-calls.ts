@@ -1,4 +1,4 @@
-/** Adds to each fault step the call that triggered it, which comes only after the step has ended. A fault that never fired has hit no host. */
+/** Completes each fault step with what is known only after its end: the call that triggered it, and the hosts that it hit. */
 
 import type { StepResult } from '../../result/step.ts';
 import { readHitCalls } from '../../simulator/host/records/hit-call.ts';

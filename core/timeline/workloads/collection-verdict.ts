@@ -231,7 +231,7 @@ function anomalyHeadline(
       return {
         message: msg`[history-unexpected] a read of \`${workload}\` has an unexpected value`,
         expected: msg`[rule-only-written] A read has only values that clients have written`,
-        hint: msg`[history-unexpected-hint] The service must start empty or below \`first-value\`, an error must not count as an answer, and a write may count as failed only if it never takes effect.`,
+        hint: msg`[history-unexpected-hint] The service must start empty unless \`first-value\` is above its data, an error must not count as an answer, and a write may count as failed only if it never takes effect.`,
       };
     case 'duplicated':
       return {

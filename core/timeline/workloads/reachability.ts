@@ -5,7 +5,10 @@ import type { LinkRule } from '../../simulator/host/network/links.ts';
 import type { RunContext } from '../run-context.ts';
 import { Downtimes } from './audit/downtimes.ts';
 
+/** Two for the handshake, the request and the response. */
 const TRIPS_PER_REQUEST = 4;
+/** A delay explains a timeout only if it takes this share of the wait. */
+const MIN_DELAYED_SHARE = 0.25;
 
 export interface SentRequest extends Period {
   /** The client's host. */
@@ -55,13 +58,12 @@ export class Reachability {
   }
 }
 
-/** A delay explains a timeout only if it takes a good part of the time, over the four trips of a request. */
 function canHoldUp(
   { cut, blocksNew, lossPpm, delayMs = 0, jitterMs = 0 }: LinkRule,
   waitUs: number,
-) {
+): boolean {
   const addedUs = TRIPS_PER_REQUEST * (delayMs + jitterMs) * 1_000;
-  return Boolean(cut || blocksNew || lossPpm) || addedUs >= waitUs / 4;
+  return Boolean(cut || blocksNew || lossPpm) || addedUs >= waitUs * MIN_DELAYED_SHARE;
 }
 
 function joins({ from, to }: LinkRule, sender: string, receiver: string): boolean {

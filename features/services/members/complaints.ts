@@ -29,6 +29,8 @@ export class Complaints {
   /** @param faultCount the faults so far. Undefined during the setup */
   read(text: string, faultCount: number | undefined): void {
     if (this.followTrace(text)) return;
+    // Only a later fault can replace an error, and a noisy member prints thousands of lines a second.
+    if (this.rank === RANK.error && faultCount && faultCount === this.faultCount) return;
 
     const signature = text.replace(/[\da-f]*\d[\da-f]*/gi, '');
     const isNew = !this.known.has(signature);

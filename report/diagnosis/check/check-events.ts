@@ -1,4 +1,4 @@
-/** Finds the events that a failed check is about: the one that it has counted last, or those of a lost value. */
+/** Finds the event that a failed check has counted last. */
 
 import { isRecord } from '../../../core/base/util/records.ts';
 import { mayBeSecret, SECRET_MASK } from '../../../core/base/util/secret-names.ts';
@@ -12,7 +12,6 @@ import { hexId } from '../../../core/stdlib/java/index.ts';
 import type { FailureContext } from '../context.ts';
 import type { Explainer } from '../events/explainer.ts';
 
-/** Finds the events that a failed check is about: the one that it has counted last, or those of a lost value. */
 /** A longer value is left out rather than cut, since the mask would not recognize a part of a secret. */
 const MAX_VALUE_LENGTH = 120;
 

@@ -34,7 +34,9 @@ export function exposeRedundancy(
   editLog: FSEditLog,
   readsEdits: () => boolean,
 ): void {
-  const reported = listNodes(ns, (node) => (hasReported(node) ? node.registration.address : null));
+  const reported = listNodes(ns, (node) =>
+    node.alive && node.hasReported ? node.registration.address : null,
+  );
   const outOfService = listNodes(ns, (node) => (node.inService ? null : node.uuid));
   const currentSingleCopies = listSingleCopies(ns);
   ns.sys.expose('redundancy', (): RedundancyView => {
@@ -106,10 +108,6 @@ function findExposedFile({ blocks, dir, leases }: Namesystem): string | undefine
     if (file && last && openBlockLacksSpare(blocks, last)) return pathOf(file);
   }
   return undefined;
-}
-
-function hasReported({ alive, storages }: DatanodeDescriptor): boolean {
-  return alive && storages.size > 0 && [...storages.values()].every(({ reports }) => reports > 0);
 }
 
 /** A block that is on every DataNode can get no more replicas, whatever its replication factor is. */
